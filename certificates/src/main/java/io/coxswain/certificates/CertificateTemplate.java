@@ -66,7 +66,7 @@ public record CertificateTemplate(
   }
 
   /// Whether a certificate has the same subject and the same hosts.
-  public boolean describes(X509Certificate certificate) {
+  public boolean matches(X509Certificate certificate) {
     Set<String> wanted =
         hosts.stream()
             .map(host -> isAddress(host) ? InetAddress.ofLiteral(host).getHostAddress() : host)

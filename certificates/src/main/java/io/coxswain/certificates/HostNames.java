@@ -30,14 +30,14 @@ public final class HostNames {
 
   /// Whether the certificate is valid for a host: an IP address must be among its addresses, and a name must be covered.
   public static boolean coversHost(X509Certificate certificate, String host) {
-    Optional<InetAddress> address = literal(host);
+    Optional<InetAddress> address = parseIpAddress(host);
     return address.isEmpty()
         ? covers(certificate, host)
         : alternativeNames(certificate, Set.of(IP_ADDRESS)).stream()
-            .anyMatch(own -> literal(own).equals(address));
+            .anyMatch(own -> parseIpAddress(own).equals(address));
   }
 
-  private static Optional<InetAddress> literal(String text) {
+  private static Optional<InetAddress> parseIpAddress(String text) {
     try {
       return Optional.of(InetAddress.ofLiteral(text));
     } catch (IllegalArgumentException aName) {

@@ -31,22 +31,22 @@ public final class Issuer {
   private Issuer() {}
 
   /// Issues a self-signed certificate.
-  public static KeyedCertificate selfSigned(CertificateTemplate wanted) {
-    KeyPair keys = keys();
-    return made(() -> {
-      X500Name name = new X500Name(wanted.subject());
-      var builder = builder(name, wanted.from(), wanted.until(), name, keys);
-      addNames(builder, wanted);
-      return signed(builder, keys, keys.getPrivate());
+  public static KeyedCertificate selfSigned(CertificateTemplate template) {
+    KeyPair keys = generateKeyPair();
+    return issueUnchecked(() -> {
+      X500Name name = new X500Name(template.subject());
+      var builder = builder(name, template.from(), template.until(), name, keys);
+      addNames(builder, template);
+      return sign(builder, keys, keys.getPrivate());
     });
   }
 
   /// Creates a CA that may sign server and client certificates, but no intermediate CAs.
   ///
   /// @param subject the CA's name; two CAs with the same name are distinguished by their keys
-  public static KeyedCertificate authority(String subject, Instant from, Instant until) {
-    KeyPair keys = keys();
-    return made(() -> {
+  public static KeyedCertificate createCa(String subject, Instant from, Instant until) {
+    KeyPair keys = generateKeyPair();
+    return issueUnchecked(() -> {
       X500Name name = new X500Name(subject);
       var builder = builder(name, from, until, name, keys);
       builder
@@ -57,21 +57,21 @@ public final class Issuer {
               Extension.subjectKeyIdentifier,
               false,
               new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
-      return signed(builder, keys, keys.getPrivate());
+      return sign(builder, keys, keys.getPrivate());
     });
   }
 
   /// Issues a certificate signed by the CA. It expires no later than the CA.
-  public static KeyedCertificate issue(KeyedCertificate authority, CertificateTemplate wanted) {
-    KeyPair keys = keys();
-    Instant end = authority.certificate().getNotAfter().toInstant();
-    return made(() -> {
+  public static KeyedCertificate issue(KeyedCertificate ca, CertificateTemplate template) {
+    KeyPair keys = generateKeyPair();
+    Instant end = ca.certificate().getNotAfter().toInstant();
+    return issueUnchecked(() -> {
       var builder =
           builder(
-              X500Name.getInstance(authority.certificate().getSubjectX500Principal().getEncoded()),
-              wanted.from(),
-              wanted.until().isAfter(end) ? end : wanted.until(),
-              new X500Name(wanted.subject()),
+              X500Name.getInstance(ca.certificate().getSubjectX500Principal().getEncoded()),
+              template.from(),
+              template.until().isAfter(end) ? end : template.until(),
+              new X500Name(template.subject()),
               keys);
       builder
           .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
@@ -80,27 +80,30 @@ public final class Issuer {
               Extension.authorityKeyIdentifier,
               false,
               new JcaX509ExtensionUtils()
-                  .createAuthorityKeyIdentifier(authority.certificate().getPublicKey()));
-      addNames(builder, wanted);
-      return signed(builder, keys, authority.key());
+                  .createAuthorityKeyIdentifier(ca.certificate().getPublicKey()));
+      addNames(builder, template);
+      return sign(builder, keys, ca.key());
     });
   }
 
-  private static void addNames(X509v3CertificateBuilder builder, CertificateTemplate wanted)
+  private static void addNames(X509v3CertificateBuilder builder, CertificateTemplate template)
       throws IOException {
-    if (!wanted.usages().isEmpty()) {
+    if (!template.usages().isEmpty()) {
       builder.addExtension(
           Extension.extendedKeyUsage,
           false,
           new ExtendedKeyUsage(
-              wanted.usages().stream().sorted().map(Usage::purpose).toArray(KeyPurposeId[]::new)));
+              template.usages().stream()
+                  .sorted()
+                  .map(Usage::purpose)
+                  .toArray(KeyPurposeId[]::new)));
     }
-    if (!wanted.hosts().isEmpty()) {
+    if (!template.hosts().isEmpty()) {
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,
           new GeneralNames(
-              wanted.hosts().stream()
+              template.hosts().stream()
                   .map(host ->
                       new GeneralName(
                           CertificateTemplate.isAddress(host)
@@ -126,7 +129,7 @@ public final class Issuer {
         keys.getPublic());
   }
 
-  private static KeyedCertificate signed(
+  private static KeyedCertificate sign(
       X509v3CertificateBuilder builder, KeyPair keys, PrivateKey signer)
       throws OperatorCreationException, GeneralSecurityException {
     return new KeyedCertificate(
@@ -136,7 +139,7 @@ public final class Issuer {
         keys.getPrivate());
   }
 
-  private static KeyPair keys() {
+  private static KeyPair generateKeyPair() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -151,9 +154,9 @@ public final class Issuer {
     KeyedCertificate make() throws IOException, GeneralSecurityException, OperatorCreationException;
   }
 
-  private static KeyedCertificate made(Making making) {
+  private static KeyedCertificate issueUnchecked(Making action) {
     try {
-      return making.make();
+      return action.make();
     } catch (IOException | GeneralSecurityException | OperatorCreationException impossible) {
       throw new IllegalStateException("cannot issue the certificate", impossible);
     }

@@ -73,11 +73,11 @@ public record Pem(String source, String text) {
     } catch (CertificateException malformed) {
       throw new IOException(
           "%s holds no certificate: %s"
-              .formatted(source, blocks.isEmpty() ? content() : "a PEM block is damaged"),
+              .formatted(source, blocks.isEmpty() ? describeContent() : "a PEM block is damaged"),
           malformed);
     }
     if (found.isEmpty()) {
-      throw new IOException(source + " holds no certificate: " + content());
+      throw new IOException(source + " holds no certificate: " + describeContent());
     }
     return found;
   }
@@ -92,7 +92,7 @@ public record Pem(String source, String text) {
   }
 
   /// Describes a file that lacks the wanted block, without quoting it.
-  private String content() {
+  private String describeContent() {
     List<String> types = BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
     if (!types.isEmpty()) {
       return "its PEM blocks are " + types;
@@ -119,7 +119,7 @@ public record Pem(String source, String text) {
       throw new IOException(
           source + " holds an encrypted private key; remove the passphrase with openssl pkey");
     }
-    return first(
+    return parseFirst(
         "private key",
         blocks,
         found ->
@@ -134,7 +134,7 @@ public record Pem(String source, String text) {
   public PublicKey publicKey() throws IOException {
     return new JcaPEMKeyConverter()
         .getPublicKey(
-            first(
+            parseFirst(
                 "public key",
                 blocks(type -> type.endsWith("PUBLIC KEY") || type.endsWith("CERTIFICATE")),
                 found ->
@@ -147,8 +147,8 @@ public record Pem(String source, String text) {
   }
 
   /// Derives the public key from the private key.
-  public PublicKey publicKeyOfPrivate() throws IOException {
-    AsymmetricKeyParameter belonging =
+  public PublicKey derivePublicKey() throws IOException {
+    AsymmetricKeyParameter derived =
         switch (PrivateKeyFactory.createKey(keyInfo())) {
           case RSAPrivateCrtKeyParameters rsa ->
               new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
@@ -159,10 +159,10 @@ public record Pem(String source, String text) {
           default -> throw new IOException(source + " holds a private key of an unsupported type");
         };
     return new JcaPEMKeyConverter()
-        .getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(belonging));
+        .getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(derived));
   }
 
-  private <T> T first(String what, String blocks, Function<Object, Optional<T>> wanted)
+  private <T> T parseFirst(String what, String blocks, Function<Object, Optional<T>> wanted)
       throws IOException {
     try (PEMParser parser = new PEMParser(new StringReader(blocks))) {
       for (Object found = parser.readObject(); found != null; found = parser.readObject()) {
@@ -175,23 +175,23 @@ public record Pem(String source, String text) {
       throw new IOException(
           source + " holds no " + what + ": the PEM encoding is invalid", malformed);
     }
-    throw new IOException(source + " holds no " + what + ": " + content());
+    throw new IOException(source + " holds no " + what + ": " + describeContent());
   }
 
   /// A certificate as PEM.
   public static String write(X509Certificate certificate) {
-    return written(certificate);
+    return encode(certificate);
   }
 
   static String write(PrivateKey key) {
     try {
-      return written(new JcaPKCS8Generator(key, null));
+      return encode(new JcaPKCS8Generator(key, null));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
   }
 
-  private static String written(Object what) {
+  private static String encode(Object what) {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
       pem.writeObject(what);
@@ -210,13 +210,13 @@ public record Pem(String source, String text) {
   /// Creates a trust manager that uses these certificates as its CAs.
   public X509TrustManager trustManager() throws IOException {
     try {
-      KeyStore authorities = emptyStore();
+      KeyStore trustStore = emptyStore();
       for (X509Certificate certificate : certificates()) {
-        authorities.setCertificateEntry("ca-" + authorities.size(), certificate);
+        trustStore.setCertificateEntry("ca-" + trustStore.size(), certificate);
       }
       TrustManagerFactory factory =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(authorities);
+      factory.init(trustStore);
       return (X509TrustManager) factory.getTrustManagers()[0];
     } catch (GeneralSecurityException unusable) {
       throw new IOException(source + " cannot be used as a CA bundle", unusable);

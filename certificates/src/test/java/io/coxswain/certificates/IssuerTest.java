@@ -30,7 +30,7 @@ class IssuerTest {
           HOUR_AGO,
           TOMORROW);
 
-  private final KeyedCertificate authority = Issuer.authority("CN=config", HOUR_AGO, TOMORROW);
+  private final KeyedCertificate authority = Issuer.createCa("CN=config", HOUR_AGO, TOMORROW);
 
   private static void validate(X509Certificate certificate, X509Certificate authority)
       throws GeneralSecurityException {
@@ -50,7 +50,7 @@ class IssuerTest {
     validate(issued, authority.certificate());
     assertThat(issued.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1");
     assertThat(issued.getBasicConstraints()).as("it is no authority").isEqualTo(-1);
-    KeyedCertificate other = Issuer.authority("CN=config", HOUR_AGO, TOMORROW);
+    KeyedCertificate other = Issuer.createCa("CN=config", HOUR_AGO, TOMORROW);
     assertThatThrownBy(() -> validate(issued, other.certificate()))
         .isInstanceOf(GeneralSecurityException.class);
   }
@@ -66,14 +66,14 @@ class IssuerTest {
   @Test
   void aTemplateRecognisesWhatWasMadeFromIt() {
     X509Certificate issued = Issuer.issue(authority, SERVER).certificate();
-    assertThat(SERVER.describes(issued)).isTrue();
+    assertThat(SERVER.matches(issued)).isTrue();
     assertThat(
             new CertificateTemplate("O=config", List.of("localhost"), Set.of(), HOUR_AGO, TOMORROW)
-                .describes(issued))
+                .matches(issued))
         .isFalse();
     assertThat(
             new CertificateTemplate("CN=root", SERVER.hosts(), Set.of(), HOUR_AGO, TOMORROW)
-                .describes(issued))
+                .matches(issued))
         .isFalse();
   }
 

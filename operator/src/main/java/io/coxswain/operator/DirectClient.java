@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 public final class DirectClient {
   /// Longer than the default admission webhook timeout of 10 s, so that the operator receives the
   /// API server's error, which names the webhook that timed out.
-  private static final int ANSWER_MILLIS_MAX = 12_000;
+  private static final int REQUEST_TIMEOUT_MILLIS = 12_000;
 
   /// One retry is enough, because reconciles are retried too. More would keep the operator from
   /// reporting an HTTP 500 within half a minute.
@@ -33,7 +33,7 @@ public final class DirectClient {
     config.setHttpProxy(null);
     config.setHttpsProxy(null);
     config.setNoProxy(null);
-    config.setRequestTimeout(ANSWER_MILLIS_MAX);
+    config.setRequestTimeout(REQUEST_TIMEOUT_MILLIS);
     config.setRequestRetryBackoffLimit(RETRIES);
     return new KubernetesClientBuilder()
         .withConfig(config)

@@ -31,10 +31,10 @@ record GracefulShutdown(
   }
 
   void install() {
-    Runtime.getRuntime().addShutdownHook(new Thread(this::stopInTime, "shutdown-hook"));
+    Runtime.getRuntime().addShutdownHook(new Thread(this::stopWithTimeout, "shutdown-hook"));
   }
 
-  private void stopInTime() {
+  private void stopWithTimeout() {
     LOG.info("stopping the operator");
     Thread stopping = Thread.ofPlatform().name("shutdown").start(this::stop);
     Uninterruptibles.joinUninterruptibly(stopping, TIMEOUT);

@@ -23,10 +23,10 @@ final class HealthServer implements AutoCloseable {
   HealthServer(int port, BooleanSupplier ready, Supplier<String> metrics) throws IOException {
     server = HttpServer.create(new InetSocketAddress(port), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.createContext("/healthz", exchange -> health(exchange, true));
-    server.createContext("/readyz", exchange -> health(exchange, ready.getAsBoolean()));
+    server.createContext("/healthz", exchange -> respondToProbe(exchange, true));
+    server.createContext("/readyz", exchange -> respondToProbe(exchange, ready.getAsBoolean()));
     server.createContext(
-        "/metrics", exchange -> answer(exchange, OK, OperatorMetrics.CONTENT_TYPE, metrics.get()));
+        "/metrics", exchange -> respond(exchange, OK, OperatorMetrics.CONTENT_TYPE, metrics.get()));
     server.start();
   }
 
@@ -34,15 +34,15 @@ final class HealthServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  private static void health(HttpExchange exchange, boolean good) throws IOException {
-    answer(
+  private static void respondToProbe(HttpExchange exchange, boolean healthy) throws IOException {
+    respond(
         exchange,
-        good ? OK : UNAVAILABLE,
+        healthy ? OK : UNAVAILABLE,
         "text/plain; charset=utf-8",
-        good ? "ok\n" : "not ready\n");
+        healthy ? "ok\n" : "not ready\n");
   }
 
-  private static void answer(HttpExchange exchange, int code, String type, String text)
+  private static void respond(HttpExchange exchange, int code, String type, String text)
       throws IOException {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
     try (exchange) {

@@ -51,7 +51,7 @@ final class LeaderElection {
                 // JOSDK would also exit in a graceful shutdown, before the Lease is released.
                 .withExitOnStopLeading(false)
                 .withLeaderCallbacks(
-                    new LeaderCallbacks(this::onElected, this::onStopLeading, this::tell))
+                    new LeaderCallbacks(this::onElected, this::onStopLeading, this::logNewLeader))
                 .build()));
   }
 
@@ -94,7 +94,7 @@ final class LeaderElection {
   }
 
   /// @param leader the new holder, or null if the Lease was released
-  private void tell(@Nullable String leader) {
+  private void logNewLeader(@Nullable String leader) {
     if (identity.equals(leader)) {
       LOG.info("acquired the leader election Lease");
     } else if (leader != null) {

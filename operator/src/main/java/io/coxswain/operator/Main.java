@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
-  private static final Duration RIGHTS_RECHECK = Duration.ofSeconds(5);
+  private static final Duration STARTUP_RETRY_INTERVAL = Duration.ofSeconds(5);
 
   private Main() {}
 
@@ -70,27 +70,27 @@ public final class Main {
     GrpcStoreAdmin store =
         new GrpcStoreAdmin(
             MemberDeadlines.IN_CLUSTER, new MetricCollectingClientInterceptor(metrics.registry()));
-    AtomicBoolean mayBegin = new AtomicBoolean();
+    AtomicBoolean initialized = new AtomicBoolean();
     AtomicBoolean started = new AtomicBoolean();
     // A standby replica also runs its informers, so it reports ready too.
     HealthServer health =
         new HealthServer(
             settings.healthPort(),
             () ->
-                mayBegin.get()
+                initialized.get()
                     && (!started.get() || operator.getRuntimeInfo().allEventSourcesAreHealthy()),
             metrics::text);
     LOG.atInfo()
         .addKeyValue("address", ":" + health.port())
         .log("listening for probes and Prometheus");
-    awaitRights(new Rights(client, settings.watchNamespaces(), settings.lease()));
-    warnOfOlderDefinition(client);
+    awaitPermissions(new Rights(client, settings.watchNamespaces(), settings.lease()));
+    warnIfCrdIsOutdated(client);
     Platform platform = awaitPlatform(client, settings.userIds());
     StoreClusterController controller =
         new StoreClusterController(
             client, platform, store, settings.plan(), Clock.systemUTC(), metrics);
     controller.register(operator, settings.watchNamespaces());
-    mayBegin.set(true);
+    initialized.set(true);
     operator.start();
     new GracefulShutdown(operator, controller, election).install();
     election.whenElected(() -> controller.watchTasks(settings.watchNamespaces()));
@@ -103,16 +103,16 @@ public final class Main {
     while (true) {
       try {
         return PlatformProbe.detect(client, ids);
-      } catch (KubernetesClientException unanswered) {
+      } catch (KubernetesClientException failure) {
         LOG.atWarn()
-            .addKeyValue("reason", ApiErrors.describe(unanswered))
+            .addKeyValue("reason", ApiErrors.describe(failure))
             .log("cannot read the API server's version and API groups yet");
-        Thread.sleep(RIGHTS_RECHECK);
+        Thread.sleep(STARTUP_RETRY_INTERVAL);
       }
     }
   }
 
-  private static void warnOfOlderDefinition(KubernetesClient client) {
+  private static void warnIfCrdIsOutdated(KubernetesClient client) {
     List<String> unknown = DefinitionCheck.unknownFields(client);
     if (!unknown.isEmpty()) {
       LOG.atWarn()
@@ -123,9 +123,11 @@ public final class Main {
   }
 
   /// Logs the missing RBAC permissions and blocks until they are granted.
-  private static void awaitRights(Rights rights) throws InterruptedException {
+  private static void awaitPermissions(Rights rights) throws InterruptedException {
     List<String> before = List.of();
-    for (List<String> missing = missing(rights); !missing.isEmpty(); missing = missing(rights)) {
+    for (List<String> missing = missingPermissions(rights);
+        !missing.isEmpty();
+        missing = missingPermissions(rights)) {
       if (!missing.equals(before)) {
         LOG.atWarn()
             .addKeyValue("reason", "missing " + String.join("; ", missing))
@@ -133,15 +135,15 @@ public final class Main {
             .log("waiting for RBAC permissions");
       }
       before = missing;
-      Thread.sleep(RIGHTS_RECHECK);
+      Thread.sleep(STARTUP_RETRY_INTERVAL);
     }
   }
 
-  private static List<String> missing(Rights rights) {
+  private static List<String> missingPermissions(Rights rights) {
     try {
       return rights.missing();
-    } catch (KubernetesClientException unanswered) {
-      return List.of("a response from the API server: " + ApiErrors.describe(unanswered));
+    } catch (KubernetesClientException failure) {
+      return List.of("a response from the API server: " + ApiErrors.describe(failure));
     }
   }
 

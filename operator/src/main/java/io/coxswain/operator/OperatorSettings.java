@@ -121,10 +121,10 @@ record OperatorSettings(
           .toList();
     }
 
-    long number(String variable, long otherwise, long min, long max) {
+    long number(String variable, long defaultValue, long min, long max) {
       Optional<String> text = text(variable);
       if (text.isEmpty()) {
-        return otherwise;
+        return defaultValue;
       }
       try {
         long value = Long.parseLong(text.get().strip());

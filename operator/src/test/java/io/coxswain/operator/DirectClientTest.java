@@ -105,8 +105,9 @@ class DirectClientTest {
             // Nobody listens there.
           }
         });
-    try (GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(10)))) {
-      assertThat(store.describe(new Endpoint("127.0.0.1", 1)).answer()).isEmpty();
+    try (GrpcStoreAdmin store =
+        new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(10)))) {
+      assertThat(store.describe(new Endpoint("127.0.0.1", 1)).response()).isEmpty();
     }
     assertThat(asked).isEmpty();
   }

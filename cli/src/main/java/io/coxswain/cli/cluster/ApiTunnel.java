@@ -42,7 +42,7 @@ final class ApiTunnel {
   static URI open(HostAndPort server, Optional<URI> proxy) {
     // A socket takes its proxy's password only from the default authenticator.
     proxy.map(URI::getUserInfo).map(ProxyLogin::new).ifPresent(Authenticator::setDefault);
-    ApiTunnel tunnel = new ApiTunnel(server, proxy.map(ApiTunnel::at).orElse(Proxy.NO_PROXY));
+    ApiTunnel tunnel = new ApiTunnel(server, proxy.map(ApiTunnel::toProxy).orElse(Proxy.NO_PROXY));
     try {
       // Test the connection first, because a later error would name the tunnel and not the server.
       tunnel.connect().close();
@@ -59,7 +59,7 @@ final class ApiTunnel {
     }
   }
 
-  private static Proxy at(URI url) {
+  private static Proxy toProxy(URI url) {
     boolean socks = url.getScheme().startsWith("socks5");
     int port = url.getPort() >= 0 ? url.getPort() : socks ? SOCKS_PORT : HTTP_PORT;
     return new Proxy(

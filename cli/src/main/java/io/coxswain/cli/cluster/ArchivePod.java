@@ -36,7 +36,7 @@ public final class ArchivePod {
 
   private static final String STORAGE_VOLUME = "storage";
   private static final String STORAGE_FLAGS = "--(storage|s3-[a-z-]+|encryption-key|scratch)=.*";
-  private static final Duration START_MAX = Duration.ofMinutes(5);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration LIFETIME_MAX = Duration.ofDays(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -62,7 +62,7 @@ public final class ArchivePod {
                     name));
     this.container =
         agent.getSpec().getTemplate().getSpec().getContainers().stream()
-            .filter(one -> one.getName().equals(AuxiliaryPod.BACKUP.word()))
+            .filter(one -> one.getName().equals(AuxiliaryPod.BACKUP.label()))
             .findFirst()
             .orElseThrow();
   }
@@ -82,7 +82,7 @@ public final class ArchivePod {
   /// @param command the arguments after `coxswain-store backup`
   public int run(List<String> command, String key, PrintWriter out, PrintWriter err)
       throws InterruptedException {
-    List<String> words =
+    List<String> arguments =
         Stream.of(List.of("backup"), command, agentFlags(STORAGE_FLAGS), List.of(keyArgument(key)))
             .flatMap(List::stream)
             .toList();
@@ -94,7 +94,7 @@ public final class ArchivePod {
     try {
       err.println("Reading the backups in the temporary pod " + name);
       awaitRunning(pod, name, err);
-      return PodCommand.execute(pod.inContainer(COMPONENT), words, out, err);
+      return PodCommand.execute(pod.inContainer(COMPONENT), arguments, out, err);
     } finally {
       delete(pod, name, err);
       Runtime.getRuntime().removeShutdownHook(onInterrupt);
@@ -192,7 +192,8 @@ public final class ArchivePod {
             "the pod %s exited at its start. This command needs members of version 0.3 or later.",
             name);
       }
-      if ("Failed".equals(status.getPhase()) || System.nanoTime() - began > START_MAX.toNanos()) {
+      if ("Failed".equals(status.getPhase())
+          || System.nanoTime() - began > START_TIMEOUT.toNanos()) {
         throw new UserError(
             "cannot read the backups: %s. The Events of the pod %s/%s give the cause.",
             waiting.get(), pod.getMetadata().getNamespace(), name);

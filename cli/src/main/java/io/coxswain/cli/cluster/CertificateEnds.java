@@ -11,7 +11,7 @@ final class CertificateEnds {
   private CertificateEnds() {}
 
   /// Returns empty if the certificate is missing or unreadable.
-  static Optional<Instant> of(ClientCredentials credentials) {
+  static Optional<Instant> expiryOf(ClientCredentials credentials) {
     try {
       String text = credentials.read(ClientCredentials.CERTIFICATE).orElse("");
       return Optional.of(

@@ -16,7 +16,7 @@ public sealed interface Cluster extends AutoCloseable permits KubernetesCluster,
 
   /// The expiry times of the certificates that the CLI can read, keyed by their location. The
   /// expiry of a certificate that a member presents is in its [Reply].
-  Map<String, Instant> certificateEnds();
+  Map<String, Instant> certificateExpiries();
 
   @Override
   void close();

@@ -36,7 +36,7 @@ public final class DryApply {
   }
 
   /// @param present the existing StoreCluster, or empty if the apply would create it
-  public static UntypedStoreCluster of(
+  public static UntypedStoreCluster run(
       KubernetesCluster cluster, Optional<UntypedStoreCluster> present, ObjectNode file) {
     KubernetesSerialization serialization = cluster.client().getKubernetesSerialization();
     if (present.isEmpty()) {

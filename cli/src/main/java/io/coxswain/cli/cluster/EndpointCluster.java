@@ -26,14 +26,14 @@ public final class EndpointCluster implements Cluster {
   /// @param endpoints in etcdctl's format; the scheme defaults to https if certificates are given
   public EndpointCluster(List<String> endpoints, Map<String, String> credentials) {
     boolean tls =
-        credentials.containsKey(ClientCredentials.AUTHORITY)
+        credentials.containsKey(ClientCredentials.CA_CERTIFICATE)
             || credentials.containsKey(ClientCredentials.CERTIFICATE);
     hasPassword = credentials.containsKey(ClientCredentials.PASSWORD);
-    given = endpoints.stream().map(one -> given(one.strip(), tls)).toList();
+    given = endpoints.stream().map(one -> parseEndpoint(one.strip(), tls)).toList();
     members = new Members(ClientCredentials.of("--cacert and --cert", credentials), null);
   }
 
-  private static Address given(String endpoint, boolean tls) {
+  private static Address parseEndpoint(String endpoint, boolean tls) {
     String url = endpoint.contains("://") ? endpoint : (tls ? "https://" : "http://") + endpoint;
     return Address.of(
         endpoint,
@@ -62,25 +62,25 @@ public final class EndpointCluster implements Cluster {
   @Override
   public List<Address> addresses() {
     List<Reply<DescribeResponse>> replies = members.describe(given);
-    List<DescribeResponse> answers =
-        replies.stream().flatMap(reply -> reply.answer().stream()).toList();
-    if (answers.isEmpty()) {
+    List<DescribeResponse> responses =
+        replies.stream().flatMap(reply -> reply.response().stream()).toList();
+    if (responses.isEmpty()) {
       throw new UserError(
           "no member responds.%s\n"
               + "Check that each endpoint has the client port and the right scheme (http or"
               + " https).%s",
-          Reply.silences(replies), hasPassword ? LOGIN_NEEDS_QUORUM : "");
+          Reply.describeFailures(replies), hasPassword ? LOGIN_NEEDS_QUORUM : "");
     }
-    if (answers.stream().map(one -> one.getIdentity().getClusterId()).distinct().count() > 1) {
+    if (responses.stream().map(one -> one.getIdentity().getClusterId()).distinct().count() > 1) {
       throw new UserError(
           "the endpoints belong to different clusters. Specify the endpoints of one cluster.");
     }
     Map<Long, Optional<URI>> reached = new HashMap<>();
     for (int i = 0; i < given.size(); i++) {
       Optional<URI> url = given.get(i).url();
-      replies.get(i).answer().ifPresent(one -> reached.put(one.getIdentity().getMemberId(), url));
+      replies.get(i).response().ifPresent(one -> reached.put(one.getIdentity().getMemberId(), url));
     }
-    return answers.stream()
+    return responses.stream()
         .map(DescribeResponse::getMembership)
         .max(Comparator.comparingLong(list -> list.getMembershipIndex()))
         .orElseThrow()
@@ -89,13 +89,13 @@ public final class EndpointCluster implements Cluster {
         .map(member ->
             new Address(
                 nameOf(member),
-                reached.getOrDefault(member.getID(), advertised(member)),
+                reached.getOrDefault(member.getID(), advertisedUrl(member)),
                 "it has not advertised a client URL, so it is a tie-breaker or has never started"))
         .sorted(Comparator.comparing(Address::member))
         .toList();
   }
 
-  private static Optional<URI> advertised(Member member) {
+  private static Optional<URI> advertisedUrl(Member member) {
     return member.getClientURLsList().stream().flatMap(url -> parse(url).stream()).findFirst();
   }
 
@@ -110,8 +110,8 @@ public final class EndpointCluster implements Cluster {
   }
 
   @Override
-  public Map<String, Instant> certificateEnds() {
-    return CertificateEnds.of(members.credentials())
+  public Map<String, Instant> certificateExpiries() {
+    return CertificateEnds.expiryOf(members.credentials())
         .map(end -> Map.of("your client certificate", end))
         .orElse(Map.of());
   }

@@ -68,10 +68,10 @@ final class ExecPlugin {
 
   private String run() throws IOException, InterruptedException {
     boolean interactive = isInteractive();
-    List<String> words = new ArrayList<>(List.of(command));
-    words.addAll(requireNonNullElse(exec.getArgs(), List.of()));
+    List<String> arguments = new ArrayList<>(List.of(command));
+    arguments.addAll(requireNonNullElse(exec.getArgs(), List.of()));
     ProcessBuilder builder =
-        new ProcessBuilder(words)
+        new ProcessBuilder(arguments)
             .redirectError(Redirect.INHERIT)
             .redirectInput(interactive ? Redirect.INHERIT : Redirect.PIPE);
     if (exec.getEnv() != null) {

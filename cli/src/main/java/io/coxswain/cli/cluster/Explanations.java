@@ -19,54 +19,54 @@ public final class Explanations {
       case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case KubernetesClientException refused -> ofKubernetes(refused);
       case StatusRuntimeException call -> ofMember(call);
-      default -> Failures.words(failure);
+      default -> Failures.describe(failure);
     };
   }
 
   private static String ofKubernetes(KubernetesClientException refused) {
-    String said =
+    String description =
         refused.getStatus() != null && refused.getStatus().getMessage() != null
             ? refused.getStatus().getMessage()
-            : Failures.words(Throwables.getRootCause(refused));
+            : Failures.describe(Throwables.getRootCause(refused));
     return switch (refused.getCode()) {
       case -1, 0 ->
           "cannot reach the Kubernetes API server: %s. Check that kubectl get pods works, or select another cluster with --context or --kubeconfig. For members outside Kubernetes, use --endpoints."
-              .formatted(said);
+              .formatted(description);
       case HttpURLConnection.HTTP_UNAUTHORIZED ->
           "the Kubernetes API server rejected your credentials. Log in again, as you would for"
               + " kubectl.";
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          said + ". docs/cli.md lists the RBAC permissions that each command needs.";
+          description + ". docs/cli.md lists the RBAC permissions that each command needs.";
       // The API server quotes the whole object before it names a misspelled field.
       default ->
-          said.replaceFirst(
+          description.replaceFirst(
               "(?s).*strict decoding error: (.*)",
               "$1. Run kubectl explain stc.spec to list the valid fields.");
     };
   }
 
   private static String ofMember(StatusRuntimeException call) {
-    String said = Objects.requireNonNullElse(call.getStatus().getDescription(), "");
-    String words = Failures.words(Throwables.getRootCause(call));
-    if (said.equals(WireError.USER_EMPTY.text())) {
+    String description = Objects.requireNonNullElse(call.getStatus().getDescription(), "");
+    String causeMessage = Failures.describe(Throwables.getRootCause(call));
+    if (description.equals(WireError.USER_EMPTY.text())) {
       return "authentication is required: add --user NAME:PASSWORD, or --cert and --key";
     }
-    if (said.equals(WireError.PERMISSION_DENIED.text())) {
+    if (description.equals(WireError.PERMISSION_DENIED.text())) {
       return "permission denied: this command requires a user with the root role";
     }
     if (call.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
       return "the server does not implement this request: it is etcd or an older version of"
           + " Coxswain";
     }
-    if (words.contains("certification path") || words.contains("trust anchors")) {
+    if (causeMessage.contains("certification path") || causeMessage.contains("trust anchors")) {
       return "the server certificate is signed by an unknown CA: add --cacert FILE";
     }
-    if (words.contains("certificate_required") || words.contains("bad_certificate")) {
+    if (causeMessage.contains("certificate_required") || causeMessage.contains("bad_certificate")) {
       return "the server requires a client certificate from a CA that it trusts: add --cert FILE"
           + " and --key FILE";
     }
-    return words.contains("Network closed for unknown reason")
+    return causeMessage.contains("Network closed for unknown reason")
         ? "the connection was closed without a response"
-        : words;
+        : causeMessage;
   }
 }

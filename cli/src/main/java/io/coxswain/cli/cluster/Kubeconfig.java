@@ -67,7 +67,7 @@ final class Kubeconfig {
   private void read(File file) {
     var parsed = KubeConfigUtils.parseConfig(file);
     files.add(parsed);
-    for (NamedAuthInfo user : orNone(parsed.getUsers())) {
+    for (NamedAuthInfo user : orEmpty(parsed.getUsers())) {
       AuthInfo login = user.getUser();
       if (login != null) {
         users.putIfAbsent(
@@ -123,7 +123,7 @@ final class Kubeconfig {
 
   private Optional<io.fabric8.kubernetes.api.model.Cluster> clusterOf(NamedContext context) {
     return files.stream()
-        .flatMap(file -> orNone(file.getClusters()).stream())
+        .flatMap(file -> orEmpty(file.getClusters()).stream())
         .filter(named ->
             named.getCluster() != null && named.getName().equals(context.getContext().getCluster()))
         .findFirst()
@@ -140,7 +140,7 @@ final class Kubeconfig {
           info.put("insecure-skip-tls-verify", cluster.getInsecureSkipTlsVerify());
           info.put("proxy-url", cluster.getProxyUrl());
           info.put("certificate-authority-data", caData(config));
-          orNone(cluster.getExtensions()).stream()
+          orEmpty(cluster.getExtensions()).stream()
               .filter(extension -> EXEC_EXTENSION.equals(extension.getName()))
               .map(NamedExtension::getExtension)
               .forEach(extension -> info.put("config", extension));
@@ -165,7 +165,7 @@ final class Kubeconfig {
     return Base64.getEncoder().encodeToString(bytes);
   }
 
-  private static <T> List<T> orNone(@Nullable List<T> list) {
+  private static <T> List<T> orEmpty(@Nullable List<T> list) {
     return list == null ? List.of() : list;
   }
 }

@@ -40,17 +40,17 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesCluster implements Cluster {
   private final Namespace namespace;
   private final ClusterNames names;
-  private final Map<String, String> given;
+  private final Map<String, String> givenCredentials;
   private final Map<String, LocalPortForward> forwards = new ConcurrentHashMap<>();
   private @Nullable Members members;
 
   /// @param namespace closed when this cluster is closed
-  /// @param given credentials that override those in Secrets; a username without a password selects
+  /// @param givenCredentials credentials that override those in Secrets; a username without a password selects
   ///     that user's Secret
-  public KubernetesCluster(Namespace namespace, String name, Map<String, String> given) {
+  public KubernetesCluster(Namespace namespace, String name, Map<String, String> givenCredentials) {
     this.namespace = namespace;
     this.names = new ClusterNames(namespace.name(), name);
-    this.given = given;
+    this.givenCredentials = givenCredentials;
   }
 
   public ClusterNames names() {
@@ -68,7 +68,7 @@ public final class KubernetesCluster implements Cluster {
   }
 
   /// Lists the objects of a kind that match the cluster's label selector.
-  public <T extends HasMetadata> List<T> owned(Class<T> kind) {
+  public <T extends HasMetadata> List<T> ownedObjects(Class<T> kind) {
     return objects(kind).withLabels(names.selector()).list().getItems();
   }
 
@@ -80,7 +80,7 @@ public final class KubernetesCluster implements Cluster {
   /// Fetches the current StoreCluster from the API server.
   public StoreCluster resource() {
     return Optional.ofNullable(objects(StoreCluster.class).withName(names.name()).get())
-        .orElseThrow(() -> namespace.missing("no StoreCluster " + names.name()));
+        .orElseThrow(() -> namespace.notFoundError("no StoreCluster " + names.name()));
   }
 
   public static StoreClusterStatus status(StoreCluster resource) {
@@ -104,7 +104,7 @@ public final class KubernetesCluster implements Cluster {
 
   /// The members' pods, by their ordinals.
   public List<Pod> pods() {
-    return owned(Pod.class).stream()
+    return ownedObjects(Pod.class).stream()
         .filter(pod -> names.ordinal(pod.getMetadata().getName()).isPresent())
         .sorted(
             Comparator.comparing(pod -> names.ordinal(pod.getMetadata().getName()).orElseThrow()))
@@ -120,16 +120,17 @@ public final class KubernetesCluster implements Cluster {
     String name = pod.getMetadata().getName();
     Optional<String> trouble = Pods.whyNotRunning(pod);
     if (trouble.isPresent()) {
-      return Address.none(name, trouble.get());
+      return Address.unavailable(name, trouble.get());
     }
     String transport = pod.getMetadata().getAnnotations().get(ClusterNames.TRANSPORT_ANNOTATION);
     boolean tls = transport != null && !transport.equals(Transport.PLAINTEXT.name());
-    return Address.of(name, URI.create((tls ? "https" : "http") + "://127.0.0.1:" + port(name)));
+    return Address.of(
+        name, URI.create((tls ? "https" : "http") + "://127.0.0.1:" + forwardedPort(name)));
   }
 
   /// Returns the local port that is forwarded to a pod's client port. It stays valid if the pod is
   /// recreated.
-  public int port(String pod) {
+  public int forwardedPort(String pod) {
     return forwards
         .computeIfAbsent(
             pod,
@@ -160,8 +161,8 @@ public final class KubernetesCluster implements Cluster {
   /// Resolves the credentials. A username without a password selects that user's Secret. Otherwise
   /// the given credentials are merged over the first readable one of `secrets`.
   public Map<String, String> credentials(List<String> secrets) {
-    String user = given.get(ClientCredentials.USERNAME);
-    if (user != null && !given.containsKey(ClientCredentials.PASSWORD)) {
+    String user = givenCredentials.get(ClientCredentials.USERNAME);
+    if (user != null && !givenCredentials.containsKey(ClientCredentials.PASSWORD)) {
       return secret(names.userSecret(user))
           .orElseThrow(() ->
               new UserError(
@@ -176,7 +177,7 @@ public final class KubernetesCluster implements Cluster {
           .findFirst()
           .ifPresent(credentials::putAll);
     }
-    credentials.putAll(given);
+    credentials.putAll(givenCredentials);
     return credentials;
   }
 
@@ -187,25 +188,25 @@ public final class KubernetesCluster implements Cluster {
   }
 
   private Optional<Map<String, String>> secret(String name) {
-    return ifAllowed(() -> Stream.ofNullable(objects(Secret.class).withName(name).get()).toList())
+    return listOrEmpty(() -> Stream.ofNullable(objects(Secret.class).withName(name).get()).toList())
         .stream()
         .map(secret -> SecretView.of(secret).data())
         .findFirst();
   }
 
   @Override
-  public Map<String, Instant> certificateEnds() {
-    Map<String, Instant> ends = new TreeMap<>();
-    for (Secret secret : ifAllowed(() -> owned(Secret.class))) {
+  public Map<String, Instant> certificateExpiries() {
+    Map<String, Instant> expiries = new TreeMap<>();
+    for (Secret secret : listOrEmpty(() -> ownedObjects(Secret.class))) {
       String name = "Secret " + secret.getMetadata().getName();
-      CertificateEnds.of(ClientCredentials.of(name, SecretView.of(secret).data()))
-          .ifPresent(end -> ends.put(name, end));
+      CertificateEnds.expiryOf(ClientCredentials.of(name, SecretView.of(secret).data()))
+          .ifPresent(end -> expiries.put(name, end));
     }
-    return ends;
+    return expiries;
   }
 
   /// Runs an optional read, and returns an empty list if the API request fails.
-  public static <T> List<T> ifAllowed(Supplier<List<T>> read) {
+  public static <T> List<T> listOrEmpty(Supplier<List<T>> read) {
     try {
       return read.get();
     } catch (KubernetesClientException refused) {
@@ -215,9 +216,9 @@ public final class KubernetesCluster implements Cluster {
 
   /// Returns `namespace/name` of the running pod with this IP address. Empty if no pod or several
   /// pods have it, or if pods cannot be listed.
-  public Optional<String> podAt(String address) {
+  public Optional<String> findPodByIp(String address) {
     List<Pod> found =
-        ifAllowed(() ->
+        listOrEmpty(() ->
             client()
                 .pods()
                 .inAnyNamespace()

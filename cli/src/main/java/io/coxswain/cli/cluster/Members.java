@@ -33,30 +33,30 @@ import org.jspecify.annotations.Nullable;
 /// A pool of connections to members. After a failure, the next request reconnects. Thread-safe.
 public final class Members implements AutoCloseable {
   /// The deadline of a request that a member answers from its memory.
-  public static final Duration DESCRIBE_MAX = Duration.ofSeconds(5);
+  public static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(5);
 
   private final ClientCredentials credentials;
   private final @Nullable String serverName;
   private final Map<URI, ManagedChannel> channels = new ConcurrentHashMap<>();
-  private final AtomicBoolean described = new AtomicBoolean();
+  private final AtomicBoolean firstRequestSent = new AtomicBoolean();
 
   /// A member's client address.
   ///
   /// @param url empty if the member has no usable address
-  /// @param absence the reason why `url` is empty
-  public record Address(String member, Optional<URI> url, String absence) {
+  /// @param unavailableReason the reason why `url` is empty
+  public record Address(String member, Optional<URI> url, String unavailableReason) {
     static Address of(String member, URI url) {
       return new Address(member, Optional.of(url), "");
     }
 
-    static Address none(String member, String why) {
-      return new Address(member, Optional.empty(), why);
+    static Address unavailable(String member, String reason) {
+      return new Address(member, Optional.empty(), reason);
     }
   }
 
   /// One or more RPCs to a member. Each RPC must set its own deadline.
   public interface Question<T> {
-    T ask(Channel member) throws IOException;
+    T send(Channel member) throws IOException;
   }
 
   /// @param serverName the name to verify in the members' certificates, or null for each URL's host
@@ -74,46 +74,46 @@ public final class Members implements AutoCloseable {
         addresses,
         member ->
             AdminGrpc.newBlockingStub(member)
-                .withDeadlineAfter(DESCRIBE_MAX)
+                .withDeadlineAfter(DESCRIBE_TIMEOUT)
                 .describe(DescribeRequest.getDefaultInstance()));
   }
 
   /// Sends a request without side effects to all members. If the first requests of this process
   /// time out and no member responds, it retries once: their deadline includes loading gRPC, which
   /// can use all of it on a busy machine.
-  public <T> List<Reply<T>> read(List<Address> addresses, Question<T> question) {
-    boolean first = !described.getAndSet(true);
-    List<Reply<T>> replies = ask(addresses, question);
+  public <T> List<Reply<T>> read(List<Address> addresses, Question<T> request) {
+    boolean first = !firstRequestSent.getAndSet(true);
+    List<Reply<T>> replies = send(addresses, request);
     boolean timedOut =
-        replies.stream().allMatch(reply -> reply.answer().isEmpty())
-            && replies.stream().anyMatch(reply -> reply.silence().equals(Failures.TIMED_OUT));
-    return first && timedOut ? ask(addresses, question) : replies;
+        replies.stream().allMatch(reply -> reply.response().isEmpty())
+            && replies.stream().anyMatch(reply -> reply.failure().equals(Failures.TIMED_OUT));
+    return first && timedOut ? send(addresses, request) : replies;
   }
 
   /// Sends the request to all members in parallel, and returns the replies in the order of
   /// `addresses`.
-  public <T> List<Reply<T>> ask(List<Address> addresses, Question<T> question) {
-    List<CompletableFuture<Reply<T>>> asked =
+  public <T> List<Reply<T>> send(List<Address> addresses, Question<T> request) {
+    List<CompletableFuture<Reply<T>>> pending =
         addresses.stream()
             .map(one ->
                 CompletableFuture.supplyAsync(
-                    () -> ask(one, question), call -> Thread.ofPlatform().daemon().start(call)))
+                    () -> send(one, request), call -> Thread.ofPlatform().daemon().start(call)))
             .toList();
-    return asked.stream().map(CompletableFuture::join).toList();
+    return pending.stream().map(CompletableFuture::join).toList();
   }
 
-  public <T> Reply<T> ask(Address address, Question<T> question) {
+  public <T> Reply<T> send(Address address, Question<T> request) {
     if (address.url().isEmpty()) {
-      return Reply.silent(address.member(), address.absence());
+      return Reply.failed(address.member(), address.unavailableReason());
     }
     URI url = address.url().get();
     LastCall last = new LastCall();
     try {
-      T answer = question.ask(ClientInterceptors.intercept(channel(url), last));
-      return new Reply<>(address.member(), Optional.of(answer), "", last.certificateEnd());
+      T response = request.send(ClientInterceptors.intercept(channel(url), last));
+      return new Reply<>(address.member(), Optional.of(response), "", last.certificateExpiry());
     } catch (IOException | StatusRuntimeException failed) {
       Optional.ofNullable(channels.remove(url)).ifPresent(ManagedChannel::shutdownNow);
-      return Reply.silent(address.member(), Explanations.of(failed));
+      return Reply.failed(address.member(), Explanations.of(failed));
     }
   }
 
@@ -145,7 +145,7 @@ public final class Members implements AutoCloseable {
       return made;
     }
 
-    Optional<Instant> certificateEnd() throws SSLPeerUnverifiedException {
+    Optional<Instant> certificateExpiry() throws SSLPeerUnverifiedException {
       SSLSession session =
           call == null ? null : call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
       return session == null

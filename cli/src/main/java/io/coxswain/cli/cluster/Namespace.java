@@ -54,7 +54,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
     List<UntypedStoreCluster> all = clusters();
     if (all.size() != 1) {
       throw all.isEmpty()
-          ? missing("no StoreCluster")
+          ? notFoundError("no StoreCluster")
           : new UserError(
               "namespace %s has several StoreClusters. Specify one of: %s", name, names(all));
     }
@@ -63,7 +63,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
 
   /// The StoreClusters of all namespaces.
   public List<JsonNode> allClusters() {
-    return listed(
+    return listRequiringCrd(
             () -> client.resources(UntypedStoreCluster.class).inAnyNamespace().list().getItems())
         .stream()
         .map(one -> client.getKubernetesSerialization().convertValue(one, JsonNode.class))
@@ -71,11 +71,11 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
   }
 
   private List<UntypedStoreCluster> clusters() {
-    return listed(
+    return listRequiringCrd(
         () -> client.resources(UntypedStoreCluster.class).inNamespace(name).list().getItems());
   }
 
-  private List<UntypedStoreCluster> listed(Supplier<List<UntypedStoreCluster>> list) {
+  private List<UntypedStoreCluster> listRequiringCrd(Supplier<List<UntypedStoreCluster>> list) {
     try {
       return list.get();
     } catch (KubernetesClientException refused) {
@@ -93,16 +93,16 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
   /// Creates a not-found error that lists the StoreClusters in this namespace, or else in others.
   ///
   /// @param what the missing object, such as `no StoreCluster config`
-  UserError missing(String what) {
+  UserError notFoundError(String what) {
     List<UntypedStoreCluster> here = clusters();
     return new UserError(
         "there is %s in namespace %s. %s",
         what,
         name,
-        here.isEmpty() ? elsewhere() : "StoreClusters in this namespace: " + names(here));
+        here.isEmpty() ? otherNamespacesHint() : "StoreClusters in this namespace: " + names(here));
   }
 
-  private String elsewhere() {
+  private String otherNamespacesHint() {
     try {
       String found =
           client.resources(UntypedStoreCluster.class).inAnyNamespace().list().getItems().stream()

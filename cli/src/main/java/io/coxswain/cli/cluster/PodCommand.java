@@ -41,7 +41,7 @@ final class PodCommand {
       throw new UserError(
           "cannot execute the command in the pod: %s. Check that you have the RBAC permissions get"
               + " and create on pods/exec.",
-          Failures.words(Throwables.getRootCause(refused)));
+          Failures.describe(Throwables.getRootCause(refused)));
     }
   }
 }

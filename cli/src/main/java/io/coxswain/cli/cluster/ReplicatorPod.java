@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// Runs a `coxswain-store standby` command in the replicator's pod, which can reach both clusters of a pair.
 public final class ReplicatorPod {
-  private static final String CONTAINER = AuxiliaryPod.REPLICATOR.word();
+  private static final String CONTAINER = AuxiliaryPod.REPLICATOR.label();
   private static final String PAIR_FLAGS = "--(remote-)?(endpoints|server-name|credentials)=.*";
 
   private ReplicatorPod() {}

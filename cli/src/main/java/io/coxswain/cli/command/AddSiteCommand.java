@@ -76,18 +76,18 @@ final class AddSiteCommand extends Subcommand {
     SiteSpec wanted = SiteSpecBuilder.builder().name(site).peerURL(peerUrl).role(role()).build();
     requirePeerUrl(wanted);
     try (KubernetesCluster cluster =
-        target().kubernetes(name, "Start the new members with --site; see docs/sites.md.")) {
-      ClusterNames joining = names(cluster.names());
+        target().openKubernetes(name, "Start the new members with --site; see docs/sites.md.")) {
+      ClusterNames joining = joiningNames(cluster.names());
       terminal()
           .out()
           .print(new SiteManifests(Sites.of(cluster), joining, wanted, replicas).yaml(cluster));
       terminal().out().flush();
       terminal()
-          .say(
+          .printProgress(
               "Make %s reachable from all sites, then apply this output in the site %s. It contains a private key with full access to the cluster, so do not commit it. When %s is Ready, delete the Secret %s."
                   .formatted(peerUrl, site, joining.name(), SiteManifests.secretName(joining)));
       terminal()
-          .say(
+          .printProgress(
               "Not copied: backups, TLS settings, the StorageClass, pull Secrets, pod settings"
                   + " other than resources, leadership, the client Service and the NetworkPolicy.");
     }
@@ -104,7 +104,7 @@ final class AddSiteCommand extends Subcommand {
     };
   }
 
-  private ClusterNames names(ClusterNames inviting) {
+  private ClusterNames joiningNames(ClusterNames inviting) {
     String namespace = Objects.requireNonNullElse(targetNamespace, inviting.namespace());
     String chosen = Objects.requireNonNullElse(newName, inviting.name() + "-" + site);
     requireLabel("--target-namespace", namespace);

@@ -67,7 +67,7 @@ final class BackupCommand extends Subcommand {
     }
     StoreBackup backup = new StoreBackup();
     backup.setSpec(new StoreBackupSpec(cluster.names().name()));
-    requests.ask(cluster, terminal(), "backup", backup, BackupCommand::progress);
+    requests.submit(cluster, terminal(), "backup", backup, BackupCommand::progress);
   }
 
   private static Optional<Requests.Progress> progress(StoreBackup backup) {
@@ -94,8 +94,9 @@ final class BackupCommand extends Subcommand {
 
   private void save(Cluster cluster, Path to) throws IOException {
     try (NewFile snapshot = new NewFile(to)) {
-      long bytes = Questions.first(cluster, cluster.addresses(), member -> save(member, snapshot));
-      snapshot.keep();
+      long bytes =
+          Questions.sendToAnyMember(cluster, cluster.addresses(), member -> save(member, snapshot));
+      snapshot.commit();
       terminal()
           .out()
           .printf(
@@ -107,10 +108,10 @@ final class BackupCommand extends Subcommand {
 
   /// Saves a snapshot, verifies its SHA-256 trailer, and returns its size.
   private static long save(Channel member, NewFile snapshot) throws IOException {
-    try (OutputStream out = snapshot.stream()) {
+    try (OutputStream out = snapshot.openStream()) {
       Connection.saveSnapshot(member, out);
     }
-    ByteSource whole = MoreFiles.asByteSource(snapshot.part());
+    ByteSource whole = MoreFiles.asByteSource(snapshot.tempFile());
     long content = Math.max(0, whole.size() - SHA256_BYTES);
     if (!Arrays.equals(
         whole.slice(0, content).hash(Hashing.sha256()).asBytes(),

@@ -21,13 +21,13 @@ final class CompleteCommand extends Subcommand {
   @Override
   public Integer call() {
     String[] typed = words.isEmpty() ? new String[] {""} : words.toArray(String[]::new);
-    String begun = typed[typed.length - 1];
+    String partial = typed[typed.length - 1];
     List<CharSequence> endings = new ArrayList<>();
     AutoComplete.complete(
-        Objects.requireNonNull(own).root(), typed, typed.length - 1, begun.length(), 0, endings);
+        Objects.requireNonNull(own).root(), typed, typed.length - 1, partial.length(), 0, endings);
     endings.stream()
-        .map(ending -> begun + ending.toString().strip())
-        .filter(word -> word.startsWith("-") == begun.startsWith("-"))
+        .map(ending -> partial + ending.toString().strip())
+        .filter(word -> word.startsWith("-") == partial.startsWith("-"))
         .distinct()
         .forEach(terminal().out()::println);
     return 0;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class ConnectCommand extends Subcommand {
   private static final Map<String, String> FILES =
       Map.of(
-          ClientCredentials.AUTHORITY, "ETCDCTL_CACERT",
+          ClientCredentials.CA_CERTIFICATE, "ETCDCTL_CACERT",
           ClientCredentials.CERTIFICATE, "ETCDCTL_CERT",
           ClientCredentials.KEY, "ETCDCTL_KEY");
 
@@ -50,7 +50,7 @@ final class ConnectCommand extends Subcommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (KubernetesCluster cluster =
-        target().kubernetes(name, "Run etcdctl with the same flags instead.")) {
+        target().openKubernetes(name, "Run etcdctl with the same flags instead.")) {
       ClusterNames names = cluster.names();
       SiteSpec site = cluster.resource().getSpec().site();
       String root = names.userSecret(UserSpec.ROOT);
@@ -62,18 +62,19 @@ final class ConnectCommand extends Subcommand {
                   : List.of(root, names.operatorSecret(), names.clientSecret()));
       ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);
       process.environment().keySet().removeIf(variable -> variable.startsWith("ETCDCTL_"));
-      process.environment().putAll(variables(cluster, credentials));
+      process.environment().putAll(prepareEnvironment(cluster, credentials));
       if (isEtcdctlWithoutDialTimeout()) {
         process.environment().put("ETCDCTL_DIAL_TIMEOUT", DIAL_TIMEOUT);
       }
 
       if (site != null && site.wantedRole() == SiteSpec.Role.TIE_BREAKER) {
         terminal()
-            .say("This site is a tie-breaker. To read or write keys, connect to another site.");
+            .printProgress(
+                "This site is a tie-breaker. To read or write keys, connect to another site.");
       }
       if (command.isEmpty()) {
         terminal()
-            .say(
+            .printProgress(
                 "In this shell, etcdctl and coxswain connect to %s. Type exit to leave. Try: etcdctl endpoint status -w table"
                     .formatted(cluster.title()));
       }
@@ -105,7 +106,7 @@ final class ConnectCommand extends Subcommand {
 
   /// Builds etcdctl's environment variables. Certificates are written to a private temporary
   /// directory, which is deleted when this process exits.
-  private static Map<String, String> variables(
+  private static Map<String, String> prepareEnvironment(
       KubernetesCluster cluster, Map<String, String> credentials) throws IOException {
     List<URI> urls = cluster.addresses().stream().flatMap(one -> one.url().stream()).toList();
     if (urls.isEmpty()) {
@@ -113,7 +114,7 @@ final class ConnectCommand extends Subcommand {
           "no member of %s is running. Run the status command to see why.", cluster.title());
     }
     if (urls.getFirst().getScheme().equals("https")
-        && !credentials.containsKey(ClientCredentials.AUTHORITY)) {
+        && !credentials.containsKey(ClientCredentials.CA_CERTIFICATE)) {
       throw new UserError(
           "cannot read the Secret %s or %s. Specify your own user with --user.",
           cluster.names().userSecret(UserSpec.ROOT), cluster.names().clientSecret());

@@ -14,11 +14,11 @@ final class Consent {
   /// Prints the warning, and prompts for confirmation unless `--yes` is set.
   ///
   /// @param word the text that the user must type to confirm
-  void require(Terminal terminal, String loss, String word) throws IOException {
+  void require(Terminal terminal, String warning, String word) throws IOException {
     if (yes) {
-      terminal.say(loss);
+      terminal.printProgress(warning);
     } else {
-      terminal.confirm(loss, word);
+      terminal.confirm(warning, word);
     }
   }
 }

@@ -85,9 +85,9 @@ public final class Coxswain {
         .setExpandAtFiles(false)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-        .setParameterExceptionHandler((wrong, _) -> misuse(wrong, terminal))
+        .setParameterExceptionHandler((wrong, _) -> reportUsageError(wrong, terminal))
         .setExecutionExceptionHandler((failed, _, _) -> {
-          terminal.error(Explanations.of(failed));
+          terminal.printError(Explanations.of(failed));
           return 1;
         });
   }
@@ -98,13 +98,13 @@ public final class Coxswain {
         Coxswain.class.getPackage().getImplementationVersion(), "0.0.0");
   }
 
-  private static int misuse(ParameterException wrong, Terminal terminal) {
+  private static int reportUsageError(ParameterException wrong, Terminal terminal) {
     CommandLine command = wrong.getCommandLine();
     if (String.valueOf(wrong.getMessage()).equals("Missing required subcommand")) {
       command.usage(terminal.err());
       return 1;
     }
-    terminal.error(String.valueOf(wrong.getMessage()).replace("Error: ", ""));
+    terminal.printError(String.valueOf(wrong.getMessage()).replace("Error: ", ""));
     UnmatchedArgumentException.printSuggestions(wrong, terminal.err());
     terminal.err().printf("See: %s --help%n", command.getCommandSpec().qualifiedName());
     return 1;

@@ -45,9 +45,10 @@ final class DiagnoseCommand extends Subcommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (Cluster cluster = target().open(name)) {
-      Facts facts = Facts.of(cluster);
+      Facts facts = Facts.collect(cluster);
       ClusterReport report = ClusterReports.of(facts);
-      terminal().show(output.format, report, StatusScreen.diagnosis(report, terminal().style()));
+      terminal()
+          .show(output.format, report, StatusScreen.renderDiagnosis(report, terminal().style()));
       if (bundle || file != null) {
         writeBundle(cluster, facts, report);
       }
@@ -61,16 +62,16 @@ final class DiagnoseCommand extends Subcommand {
         file != null ? file : Path.of("coxswain-" + report.at().replaceAll("[-:]", "") + ".zip");
     Map<String, String> reports =
         Map.of(
-            "status.txt", StatusScreen.status(report, Style.PLAIN),
-            "diagnosis.txt", StatusScreen.diagnosis(report, Style.PLAIN),
-            "status.json", Terminal.data(Terminal.Format.JSON, report));
+            "status.txt", StatusScreen.renderStatus(report, Style.PLAIN),
+            "diagnosis.txt", StatusScreen.renderDiagnosis(report, Style.PLAIN),
+            "status.json", Terminal.serialize(Terminal.Format.JSON, report));
     try (NewFile archive = new NewFile(to)) {
-      List<String> missing = Bundle.write(cluster, facts, reports, archive.stream());
-      archive.keep();
-      missing.forEach(part -> terminal().say("Not included: " + part));
+      List<String> missing = Bundle.write(cluster, facts, reports, archive.openStream());
+      archive.commit();
+      missing.forEach(part -> terminal().printProgress("Not included: " + part));
     }
     terminal()
-        .say(
+        .printProgress(
             "Wrote %s. It contains no keys, values or secrets. It does contain addresses and the names of users, nodes and buckets."
                 .formatted(to));
   }

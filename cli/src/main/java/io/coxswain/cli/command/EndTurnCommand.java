@@ -23,15 +23,15 @@ final class EndTurnCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (KubernetesCluster cluster = target().kubernetes(name, "See docs/sites.md.")) {
+    try (KubernetesCluster cluster = target().openKubernetes(name, "See docs/sites.md.")) {
       Sites sites = Sites.of(cluster);
-      sites.requireOther(site, "Its operator ends the turn when its members are back.");
+      sites.requireOtherSite(site, "Its operator ends the turn when its members are back.");
       consent.require(
           terminal(),
           "This lets other sites stop a voter. If %s also stops one, the cluster can lose its quorum. Make sure that its operator is down and that no node is drained there."
               .formatted(site),
           site);
-      requests.task(
+      requests.submitTask(
           cluster, terminal(), "end-turn", StoreTaskSpec.endTurn(cluster.names().name(), site));
     }
     return 0;

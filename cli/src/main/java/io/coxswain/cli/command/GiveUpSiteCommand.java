@@ -23,16 +23,16 @@ final class GiveUpSiteCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (KubernetesCluster cluster = target().kubernetes(name, "See docs/sites.md.")) {
+    try (KubernetesCluster cluster = target().openKubernetes(name, "See docs/sites.md.")) {
       Sites sites = Sites.of(cluster);
-      sites.requireOther(site, "To remove its members, set spec.site.leave.");
+      sites.requireOtherSite(site, "To remove its members, set spec.site.leave.");
       List<String> members = sites.membersOf(site);
       consent.require(
           terminal(),
           "This permanently removes the site %s (%s) from the cluster. Its StoreCluster cannot rejoin. If the site is only cut off, wait for it instead."
               .formatted(site, members.isEmpty() ? "no known members" : String.join(", ", members)),
           site);
-      requests.task(
+      requests.submitTask(
           cluster,
           terminal(),
           "give-up-site",

@@ -64,7 +64,7 @@ final class HistoryCommand extends Subcommand {
     }
     try (KubernetesCluster cluster =
         target()
-            .kubernetes(
+            .openKubernetes(
                 words.size() == 2 ? words.getFirst() : null,
                 "Use coxswain-store backup history instead; see docs/history.md.")) {
       target().requireNoCredentials();

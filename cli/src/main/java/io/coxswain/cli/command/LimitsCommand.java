@@ -55,7 +55,7 @@ final class LimitsCommand extends Subcommand {
         remove(tenants, remove);
       } else {
         LimitsReport report = tenants.report();
-        terminal().show(output.format, report, LimitsScreen.of(report, terminal().style()));
+        terminal().show(output.format, report, LimitsScreen.render(report, terminal().style()));
       }
     }
     return 0;
@@ -86,7 +86,7 @@ final class LimitsCommand extends Subcommand {
     }
     tenants.put(
         settings.applyTo(present.orElseGet(() -> Tenant.newBuilder().setName(tenant).build())));
-    done(tenant, present.isEmpty() ? "created" : "updated");
+    printDone(tenant, present.isEmpty() ? "created" : "updated");
   }
 
   private void remove(TenantRequests tenants, String tenant) {
@@ -94,13 +94,13 @@ final class LimitsCommand extends Subcommand {
       throw new UserError("there is no tenant %s. Omit --remove to list the tenants.", tenant);
     }
     tenants.delete(tenant);
-    done(tenant, "removed");
+    printDone(tenant, "removed");
   }
 
-  private void done(String tenant, String result) {
+  private void printDone(String tenant, String result) {
     terminal().out().printf("Done: tenant %s was %s%n", tenant, result);
     if (tenant.startsWith(MANAGED)) {
-      terminal().say("If an operator manages this cluster, it will revert the change.");
+      terminal().printProgress("If an operator manages this cluster, it will revert the change.");
     }
   }
 }

@@ -21,7 +21,7 @@ final class LostWritesCommand extends Subcommand {
   public Integer call() {
     try (KubernetesCluster cluster =
         target()
-            .kubernetes(
+            .openKubernetes(
                 name, "Use coxswain-store standby lost-writes instead; see docs/standby.md.")) {
       target().requireNoCredentials();
       return ReplicatorPod.run(

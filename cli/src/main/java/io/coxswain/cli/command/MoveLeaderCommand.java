@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "move-leader", description = "Transfer leadership to another member.")
 final class MoveLeaderCommand extends Subcommand {
-  private static final Duration TRANSFER_MAX = Duration.ofSeconds(30);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
   @Nullable String name;
@@ -41,34 +41,35 @@ final class MoveLeaderCommand extends Subcommand {
     try (Cluster cluster = target().open(name)) {
       if (cluster instanceof KubernetesCluster kubernetes) {
         Requests.requireMembers(kubernetes, to == null ? List.of() : List.of(to));
-        requests.task(
+        requests.submitTask(
             kubernetes,
             terminal(),
             "move",
             StoreTaskSpec.moveLeader(kubernetes.names().name(), to));
       } else {
-        askLeader(cluster);
+        transferDirectly(cluster);
       }
     }
     return 0;
   }
 
-  private void askLeader(Cluster cluster) {
+  private void transferDirectly(Cluster cluster) {
     List<Members.Address> addresses = cluster.addresses();
     List<Reply<DescribeResponse>> replies = cluster.members().describe(addresses);
     Reply<DescribeResponse> leader =
         replies.stream()
             .filter(reply ->
                 reply
-                    .answer()
+                    .response()
                     .filter(one -> one.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
                     .isPresent())
             .max(
-                Comparator.comparingLong(reply -> reply.answer().orElseThrow().getRaft().getTerm()))
+                Comparator.comparingLong(
+                    reply -> reply.response().orElseThrow().getRaft().getTerm()))
             .orElseThrow(() ->
                 new UserError(
                     "no reachable member is the leader. Run the status command to see why."));
-    List<Member> members = leader.answer().orElseThrow().getMembership().getMembersList();
+    List<Member> members = leader.response().orElseThrow().getMembership().getMembersList();
     List<String> names = members.stream().map(EndpointCluster::nameOf).toList();
     TransferLeadershipRequest.Builder request = TransferLeadershipRequest.newBuilder();
     if (to != null) {
@@ -78,23 +79,23 @@ final class MoveLeaderCommand extends Subcommand {
     Reply<Long> moved =
         cluster
             .members()
-            .ask(
+            .send(
                 addresses.get(replies.indexOf(leader)),
                 member ->
                     AdminGrpc.newBlockingStub(member)
-                        .withDeadlineAfter(TRANSFER_MAX)
+                        .withDeadlineAfter(TRANSFER_TIMEOUT)
                         .transferLeadership(request.build())
                         .getLeaderId());
-    long heir =
+    long newLeaderId =
         moved
-            .answer()
+            .response()
             .orElseThrow(() ->
                 new UserError(
                     "the leader %s did not transfer leadership: %s. The target must be a voter that"
                         + " is running and up to date.",
-                    leader.member(), moved.silence()));
+                    leader.member(), moved.failure()));
     members.stream()
-        .filter(member -> member.getID() == heir)
-        .forEach(member -> terminal().done(member.getName() + " is the leader"));
+        .filter(member -> member.getID() == newLeaderId)
+        .forEach(member -> terminal().printDone(member.getName() + " is the leader"));
   }
 }

@@ -13,41 +13,41 @@ import java.util.Objects;
 /// An output file that is created atomically, does not overwrite an existing file, and is readable
 /// only by its owner.
 final class NewFile implements AutoCloseable {
-  private final Path wanted;
-  private final Path part;
+  private final Path target;
+  private final Path tempFile;
 
-  NewFile(Path wanted) throws IOException {
-    Path directory = Objects.requireNonNullElse(wanted.toAbsolutePath().getParent(), wanted);
-    if (Files.exists(wanted)) {
-      throw new UserError("%s already exists. Remove it, or choose another name.", wanted);
+  NewFile(Path target) throws IOException {
+    Path directory = Objects.requireNonNullElse(target.toAbsolutePath().getParent(), target);
+    if (Files.exists(target)) {
+      throw new UserError("%s already exists. Remove it, or choose another name.", target);
     }
     if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
       throw new UserError("%s is not a writable directory.", directory);
     }
-    this.wanted = wanted;
-    this.part = Files.createTempFile(directory, wanted.getFileName() + ".", ".part");
-    part.toFile().deleteOnExit();
+    this.target = target;
+    this.tempFile = Files.createTempFile(directory, target.getFileName() + ".", ".part");
+    tempFile.toFile().deleteOnExit();
   }
 
   /// Opens the temporary file for writing. The caller must close the stream.
-  OutputStream stream() throws IOException {
-    return new BufferedOutputStream(Files.newOutputStream(part));
+  OutputStream openStream() throws IOException {
+    return new BufferedOutputStream(Files.newOutputStream(tempFile));
   }
 
-  /// The temporary file, which [#keep] moves to the final path.
-  Path part() {
-    return part;
+  /// The temporary file, which [#commit] moves to the final path.
+  Path tempFile() {
+    return tempFile;
   }
 
-  void keep() throws IOException {
-    try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+  void commit() throws IOException {
+    try (FileChannel written = FileChannel.open(tempFile, StandardOpenOption.WRITE)) {
       written.force(true);
     }
-    Files.move(part, wanted);
+    Files.move(tempFile, target);
   }
 
   @Override
   public void close() throws IOException {
-    Files.deleteIfExists(part);
+    Files.deleteIfExists(tempFile);
   }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         "Show the operator's next steps and their preconditions, optionally for a manifest that is"
             + " not applied yet.")
 final class PlanCommand extends Subcommand {
-  private static final String INSTEAD =
+  private static final String NON_KUBERNETES_HINT =
       "Outside Kubernetes, you add, remove and restart members yourself.";
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
@@ -50,7 +50,9 @@ final class PlanCommand extends Subcommand {
   public Integer call() throws IOException {
     Optional<ObjectNode> wanted = file == null ? Optional.empty() : Optional.of(read(file));
     try (KubernetesCluster cluster =
-        wanted.map(this::open).orElseGet(() -> target().kubernetes(name, INSTEAD))) {
+        wanted
+            .map(this::open)
+            .orElseGet(() -> target().openKubernetes(name, NON_KUBERNETES_HINT))) {
       if (wanted.isEmpty()) {
         // throws an error that lists other StoreClusters if this one is missing
         cluster.resource();
@@ -58,19 +60,20 @@ final class PlanCommand extends Subcommand {
       Optional<UntypedStoreCluster> present =
           Optional.ofNullable(
               cluster.objects(UntypedStoreCluster.class).withName(cluster.names().name()).get());
-      UntypedStoreCluster then =
-          wanted.map(one -> DryApply.of(cluster, present, one)).orElseGet(present::orElseThrow);
+      UntypedStoreCluster proposed =
+          wanted.map(one -> DryApply.run(cluster, present, one)).orElseGet(present::orElseThrow);
       JsonNode before =
           present.map(UntypedStoreCluster::getSpec).orElse(JsonNodeFactory.instance.objectNode());
       PlanReport report =
           new PlanReport(
               cluster.title(),
-              PlanReport.changes("spec", before, then.getSpec()).toList(),
-              forecast(cluster, then));
+              PlanReport.changes("spec", before, proposed.getSpec()).toList(),
+              forecast(cluster, proposed));
       if (wanted.isPresent() && report.changes().isEmpty()) {
-        terminal().say("The file changes nothing in the spec of " + cluster.title() + ".");
+        terminal()
+            .printProgress("The file changes nothing in the spec of " + cluster.title() + ".");
       }
-      terminal().show(output.format, report, PlanScreen.of(report, terminal().style()));
+      terminal().show(output.format, report, PlanScreen.render(report, terminal().style()));
     }
     return 0;
   }
@@ -98,11 +101,12 @@ final class PlanCommand extends Subcommand {
       throw new UserError(
           "the file specifies namespace %s, but -n specifies %s.", namespace, target().namespace);
     }
-    return target().kubernetes(wanted.at("/metadata/name").asText(), namespace, INSTEAD);
+    return target()
+        .openKubernetes(wanted.at("/metadata/name").asText(), namespace, NON_KUBERNETES_HINT);
   }
 
   private static List<Forecast.Stage> forecast(
-      KubernetesCluster cluster, UntypedStoreCluster then) {
+      KubernetesCluster cluster, UntypedStoreCluster proposed) {
     List<Pod> pods = cluster.pods();
     // The image and version matter only for a cluster that is not bootstrapped yet.
     PlanSettings settings =
@@ -114,12 +118,12 @@ final class PlanCommand extends Subcommand {
             PlanSettings.REPLACEMENT_PAUSE,
             Optional.empty());
     return DryRun.of(
-        then,
+        proposed,
         cluster.client(),
         endpoint ->
             pods.stream()
                 .filter(pod -> endpoint.host().equals(pod.getStatus().getPodIP()))
-                .map(pod -> cluster.port(pod.getMetadata().getName()))
+                .map(pod -> cluster.forwardedPort(pod.getMetadata().getName()))
                 .map(port -> new Endpoint("127.0.0.1", port, endpoint.identity()))
                 .findFirst()
                 .orElse(endpoint),

@@ -31,7 +31,8 @@ final class PromoteCommand extends Subcommand {
   public Integer call() throws IOException, InterruptedException {
     try (KubernetesCluster cluster =
         target()
-            .kubernetes(name, "Use coxswain-store standby promote instead; see docs/standby.md.")) {
+            .openKubernetes(
+                name, "Use coxswain-store standby promote instead; see docs/standby.md.")) {
       StoreCluster resource = cluster.resource();
       if (resource.getSpec().standby() == null) {
         throw new UserError("%s has no spec.standby. See docs/standby.md.", cluster.title());
@@ -40,7 +41,7 @@ final class PromoteCommand extends Subcommand {
           terminal(),
           warning(cluster.title(), KubernetesCluster.status(resource).standby()),
           cluster.names().name());
-      requests.task(
+      requests.submitTask(
           cluster,
           terminal(),
           "promote",

@@ -15,25 +15,25 @@ final class Questions {
   /// Tries one member at a time until one responds. Followers that have a leader come first, to
   /// keep load off the leader. Learners and members without a leader, which may be partitioned,
   /// come last.
-  static <T> T first(
-      Cluster cluster, List<Members.Address> addresses, Members.Question<T> question) {
+  static <T> T sendToAnyMember(
+      Cluster cluster, List<Members.Address> addresses, Members.Question<T> request) {
     List<Reply<DescribeResponse>> described = cluster.members().describe(addresses);
-    List<Members.Address> inTurn =
+    List<Members.Address> candidates =
         addresses.stream()
-            .filter(address -> described.get(addresses.indexOf(address)).answer().isPresent())
+            .filter(address -> described.get(addresses.indexOf(address)).response().isPresent())
             .sorted(
                 Comparator.comparingInt(address ->
-                    rank(described.get(addresses.indexOf(address)).answer().orElseThrow())))
+                    rank(described.get(addresses.indexOf(address)).response().orElseThrow())))
             .toList();
-    StringBuilder why = new StringBuilder(Reply.silences(described));
-    for (Members.Address address : inTurn) {
-      Reply<T> reply = cluster.members().ask(address, question);
-      if (reply.answer().isPresent()) {
-        return reply.answer().get();
+    StringBuilder failures = new StringBuilder(Reply.describeFailures(described));
+    for (Members.Address address : candidates) {
+      Reply<T> reply = cluster.members().send(address, request);
+      if (reply.response().isPresent()) {
+        return reply.response().get();
       }
-      why.append(Reply.silences(List.of(reply)));
+      failures.append(Reply.describeFailures(List.of(reply)));
     }
-    throw Reply.noneResponds(cluster.title(), why.toString());
+    throw Reply.noResponseError(cluster.title(), failures.toString());
   }
 
   private static int rank(DescribeResponse member) {

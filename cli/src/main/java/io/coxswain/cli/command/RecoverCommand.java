@@ -63,7 +63,7 @@ final class RecoverCommand extends Subcommand {
       throw new UserError("--wait-minutes must not be negative.");
     }
     try (KubernetesCluster cluster =
-        target().kubernetes(name, "Follow docs/runbooks/quorum-lost.md.")) {
+        target().openKubernetes(name, "Follow docs/runbooks/quorum-lost.md.")) {
       recoverQuorum(cluster);
       if (!requests.noWait) {
         new Rejoin(cluster, terminal(), deleteOldVolumes).await(Duration.ofMinutes(waitMinutes));
@@ -76,7 +76,7 @@ final class RecoverCommand extends Subcommand {
   private void recoverQuorum(KubernetesCluster cluster) throws IOException, InterruptedException {
     StoreCluster resource = cluster.resource();
     Requests.requireMembers(cluster, survivor == null ? List.of() : List.of(survivor));
-    Optional<StoreTask> open = openTask(cluster);
+    Optional<StoreTask> open = findUnfinishedTask(cluster);
     if (open.isPresent()) {
       requests.resume(cluster, terminal(), open.get());
     } else if (hasNoLeader(resource)) {
@@ -88,7 +88,7 @@ final class RecoverCommand extends Subcommand {
                   survivor == null ? "the surviving member with the most recent data" : survivor,
                   cluster.title()),
           cluster.names().name());
-      requests.task(
+      requests.submitTask(
           cluster,
           terminal(),
           "recover",
@@ -111,28 +111,28 @@ final class RecoverCommand extends Subcommand {
       return;
     }
     Sites sites = Sites.of(cluster);
-    abandonSites.forEach(site -> sites.requireOther(site, "Remove it from --abandon-sites."));
-    if (!abandonSites.containsAll(sites.others())) {
+    abandonSites.forEach(site -> sites.requireOtherSite(site, "Remove it from --abandon-sites."));
+    if (!abandonSites.containsAll(sites.otherSites())) {
       throw new UserError(
           "%s has members in other sites. If they are only cut off, a recovery creates a second"
               + " cluster. Stop them permanently, then add --abandon-sites %s.",
-          cluster.title(), String.join(",", sites.others()));
+          cluster.title(), String.join(",", sites.otherSites()));
     }
     if (!abandonSites.isEmpty()) {
       terminal()
-          .say(
+          .printProgress(
               "If members still run in %s, this creates a second cluster."
                   .formatted(String.join(" or ", abandonSites)));
     }
   }
 
-  private Optional<StoreTask> openTask(KubernetesCluster cluster) {
+  private Optional<StoreTask> findUnfinishedTask(KubernetesCluster cluster) {
     for (StoreTask task : cluster.tasks()) {
-      StoreTaskSpec.RecoverQuorum asked = task.getSpec().recoverQuorum();
-      if (asked == null || Requests.isFinished(task)) {
+      StoreTaskSpec.RecoverQuorum requested = task.getSpec().recoverQuorum();
+      if (requested == null || Requests.isFinished(task)) {
         continue;
       }
-      if (survivor != null && !survivor.equals(asked.survivor())) {
+      if (survivor != null && !survivor.equals(requested.survivor())) {
         throw new UserError(
             "a recovery without --survivor %s is in progress. To cancel it: kubectl delete"
                 + " storetask %s -n %s",

@@ -35,26 +35,26 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
         .filter(found -> found.reason().equals(reason.pascalCase()));
   }
 
-  /// @param patience the timeout, which excludes time spent at a prompt
-  void await(Duration patience) throws IOException, InterruptedException {
-    String told = "";
-    for (long polls = patience.dividedBy(POLL); ; polls--) {
+  /// @param timeout the timeout, which excludes time spent at a prompt
+  void await(Duration timeout) throws IOException, InterruptedException {
+    String printed = "";
+    for (long polls = timeout.dividedBy(POLL); ; polls--) {
       StoreCluster resource =
-          Requests.read(
+          Requests.getWithRetries(
               cluster.objects(StoreCluster.class).withName(cluster.names().name()),
               "the StoreCluster was deleted.");
       if (isComplete(resource)) {
-        conclude(resource);
+        printResult(resource);
         return;
       }
       Optional<Condition> kept = condition(resource, "Progressing", Reason.VOLUME_KEPT);
       String message =
           KubernetesCluster.condition(resource, "Progressing").map(Condition::message).orElse("");
       if (kept.isPresent()) {
-        makeRoom(resource, message);
-      } else if (!message.equals(told)) {
-        terminal.say(message);
-        told = message;
+        deleteOldPvcs(resource, message);
+      } else if (!message.equals(printed)) {
+        terminal.printProgress(message);
+        printed = message;
       }
       if (polls <= 0) {
         throw new UserError(
@@ -74,7 +74,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
         && wanted.equals(status.readyReplicas());
   }
 
-  private void conclude(StoreCluster resource) {
+  private void printResult(StoreCluster resource) {
     StoreClusterStatus status = KubernetesCluster.status(resource);
     terminal
         .out()
@@ -89,48 +89,47 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
   }
 
   /// @param message the message of the `VolumeKept` condition, which names the PVC
-  private void makeRoom(StoreCluster resource, String message) throws IOException {
+  private void deleteOldPvcs(StoreCluster resource, String message) throws IOException {
     List<String> words = List.of(message.split("[\\s,;]+", -1));
     for (String pod : cluster.names().pods(resource.getSpec().wantedReplicas())) {
       String name = cluster.names().volume(pod);
       if (!words.contains(name)) {
         continue;
       }
-      PersistentVolumeClaim claim =
-          cluster.objects(PersistentVolumeClaim.class).withName(name).get();
-      if (claim != null && holdsOldData(resource, claim)) {
+      PersistentVolumeClaim pvc = cluster.objects(PersistentVolumeClaim.class).withName(name).get();
+      if (pvc != null && holdsOldData(resource, pvc)) {
         confirm(name, pod);
         Pod user = cluster.objects(Pod.class).withName(pod).get();
-        delete(claim);
+        delete(pvc);
         // A PVC stays until the pod that uses it is gone.
         Optional.ofNullable(user).ifPresent(this::deleteIfPresent);
-        terminal.say("Deleted the PVC " + name);
+        terminal.printProgress("Deleted the PVC " + name);
       }
     }
   }
 
   /// Whether the PVC belongs to a member that is not in the cluster. The condition alone is not
   /// proof, because it can refer to an earlier PVC of the same name.
-  private static boolean holdsOldData(StoreCluster resource, PersistentVolumeClaim claim) {
-    String member = claim.getMetadata().getAnnotations().get(ClusterNames.MEMBER_ID_ANNOTATION);
+  private static boolean holdsOldData(StoreCluster resource, PersistentVolumeClaim pvc) {
+    String member = pvc.getMetadata().getAnnotations().get(ClusterNames.MEMBER_ID_ANNOTATION);
     return member != null
-        && !claim.isMarkedForDeletion()
+        && !pvc.isMarkedForDeletion()
         && Optional.ofNullable(KubernetesCluster.status(resource).members()).stream()
             .flatMap(List::stream)
             .noneMatch(present -> member.equals(present.memberId()));
   }
 
-  private void confirm(String claim, String pod) throws IOException {
-    String loss =
+  private void confirm(String pvc, String pod) throws IOException {
+    String warning =
         "The PVC %s holds the data of a lost member, possibly with writes that the survivor lacks. It must be deleted before %s can join."
-            .formatted(claim, pod);
+            .formatted(pvc, pod);
     if (deleteOldVolumes) {
-      terminal.say(loss);
-    } else if (!terminal.asks(loss, claim)) {
+      terminal.printProgress(warning);
+    } else if (!terminal.tryConfirm(warning, pvc)) {
       throw new UserError(
           "the quorum is recovered, but %s cannot join because the PVC %s was kept. Save the data"
               + " that you need, then run: kubectl coxswain recover %s -n %s --delete-old-volumes",
-          pod, claim, cluster.names().name(), cluster.names().namespace());
+          pod, pvc, cluster.names().name(), cluster.names().namespace());
     }
   }
 

@@ -30,7 +30,7 @@ final class ReplaceCommand extends Subcommand {
   public Integer call() throws IOException, InterruptedException {
     try (KubernetesCluster cluster =
         target()
-            .kubernetes(
+            .openKubernetes(
                 name,
                 "Run etcdctl member remove and etcdctl member add, then start the member with an"
                     + " empty data directory.")) {
@@ -40,7 +40,7 @@ final class ReplaceCommand extends Subcommand {
           "This deletes the volume %s of %s, which holds one of %d copies of the data. The operator rejects the request unless the other members form a quorum."
               .formatted(cluster.names().volume(member), cluster.title(), copies),
           member);
-      requests.task(
+      requests.submitTask(
           cluster,
           terminal(),
           "replace",

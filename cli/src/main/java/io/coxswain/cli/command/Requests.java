@@ -74,19 +74,20 @@ final class Requests {
   }
 
   /// @param verb part of the task's name
-  void task(KubernetesCluster cluster, Terminal terminal, String verb, StoreTaskSpec spec)
+  void submitTask(KubernetesCluster cluster, Terminal terminal, String verb, StoreTaskSpec spec)
       throws InterruptedException {
     StoreTask task = new StoreTask();
     task.setSpec(spec);
-    ask(cluster, terminal, verb, task, Requests::progress);
+    submit(cluster, terminal, verb, task, Requests::progress);
   }
 
   /// Follows a task that was submitted earlier.
   void resume(KubernetesCluster cluster, Terminal terminal, StoreTask task)
       throws InterruptedException {
-    terminal.say("The StoreTask %s is in progress.".formatted(task.getMetadata().getName()));
+    terminal.printProgress(
+        "The StoreTask %s is in progress.".formatted(task.getMetadata().getName()));
     if (!noWait) {
-      follow(cluster.client().resource(task), Requests::progress, terminal);
+      awaitCompletion(cluster.client().resource(task), Requests::progress, terminal);
     }
   }
 
@@ -106,7 +107,7 @@ final class Requests {
 
   /// @param progress reads the request's status; it returns empty until the operator has written
   ///     one
-  <T extends HasMetadata> void ask(
+  <T extends HasMetadata> void submit(
       KubernetesCluster cluster,
       Terminal terminal,
       String verb,
@@ -118,27 +119,29 @@ final class Requests {
             .withNamespace(cluster.names().namespace())
             .withGenerateName(cluster.names().name() + "-" + verb + "-")
             .build());
-    T made = cluster.client().resource(request).create();
-    terminal.say(
+    T created = cluster.client().resource(request).create();
+    terminal.printProgress(
         "Submitted the request. To cancel it: kubectl delete %s %s -n %s"
             .formatted(
-                made.getSingular(), made.getMetadata().getName(), cluster.names().namespace()));
+                created.getSingular(),
+                created.getMetadata().getName(),
+                cluster.names().namespace()));
     if (noWait) {
-      terminal.out().println(made.getSingular() + "/" + made.getMetadata().getName());
+      terminal.out().println(created.getSingular() + "/" + created.getMetadata().getName());
     } else {
-      follow(cluster.client().resource(made), progress, terminal);
+      awaitCompletion(cluster.client().resource(created), progress, terminal);
     }
   }
 
-  private static <T> void follow(
+  private static <T> void awaitCompletion(
       Resource<T> request, Function<T, Optional<Progress>> progress, Terminal terminal)
       throws InterruptedException {
-    String told = "";
+    String printed = "";
     for (int polls = 1; ; polls++) {
       Optional<Progress> now =
-          progress.apply(read(request, "the request was deleted before it finished."));
+          progress.apply(getWithRetries(request, "the request was deleted before it finished."));
       if (now.isEmpty() && polls == UNANSWERED_POLLS) {
-        terminal.say(
+        terminal.printProgress(
             "Still waiting for the operator to respond. Check that it is running and watches this"
                 + " namespace.");
       }
@@ -148,12 +151,12 @@ final class Requests {
         if (!succeeded.get()) {
           throw new UserError("%s", message);
         }
-        terminal.done(message);
+        terminal.printDone(message);
         return;
       }
-      if (!message.equals(told)) {
-        terminal.say(message);
-        told = message;
+      if (!message.equals(printed)) {
+        terminal.printProgress(message);
+        printed = message;
       }
       Thread.sleep(POLL);
     }
@@ -161,7 +164,7 @@ final class Requests {
 
   /// Reads an object with retries, because the operation continues during a short outage of the API
   /// server.
-  static <T> T read(Resource<T> request, String ifGone) throws InterruptedException {
+  static <T> T getWithRetries(Resource<T> request, String ifGone) throws InterruptedException {
     for (int failed = 0; ; failed++) {
       try {
         return Optional.ofNullable(request.get()).orElseThrow(() -> new UserError("%s", ifGone));

@@ -29,7 +29,7 @@ final class RestartCommand extends Subcommand {
   public Integer call() throws IOException, InterruptedException {
     try (KubernetesCluster cluster =
         target()
-            .kubernetes(
+            .openKubernetes(
                 name, "Restart the processes one at a time; see deploy/systemd/README.md.")) {
       if (Requests.requireMembers(cluster, members).size() == 1) {
         consent.require(
@@ -37,7 +37,7 @@ final class RestartCommand extends Subcommand {
             cluster.title() + " has only one member, so it is unavailable during the restart.",
             "yes");
       }
-      requests.task(
+      requests.submitTask(
           cluster,
           terminal(),
           "restart",

@@ -60,25 +60,27 @@ final class RestoreCommand extends Subcommand {
       return restorePrefix();
     }
     try (KubernetesCluster cluster =
-        target().kubernetes(name, "Use coxswain-store restore instead; see docs/backup.md.")) {
+        target().openKubernetes(name, "Use coxswain-store restore instead; see docs/backup.md.")) {
       StoreCluster resource = cluster.resource();
       if (Stream.of(backup, time, revision).filter(Objects::nonNull).count() != 1) {
         throw new UserError(
             "specify exactly one of --backup, --time and --revision. %s",
-            choices(cluster, resource));
+            describeRestorePoints(cluster, resource));
       }
       String moment =
-          backup != null ? ofBackup(backup, cluster, resource) : ofLog(cluster, resource);
+          backup != null
+              ? describeBackupTarget(backup, cluster, resource)
+              : describePointInTime(cluster, resource);
       consent.require(
           terminal(),
           "This stops all members of %s and discards every write after %s. The current data stays on the volumes until you delete it."
               .formatted(cluster.title(), moment),
           cluster.names().name());
-      requests.task(
+      requests.submitTask(
           cluster, terminal(), "restore", StoreTaskSpec.restore(cluster.names().name(), spec()));
       if (!requests.noWait) {
         terminal()
-            .say(
+            .printProgress(
                 "The restored cluster runs with one member. Verify the data, then run this command to see how to let the other members join: %s diagnose %s -n %s"
                     .formatted(program(), cluster.names().name(), cluster.names().namespace()));
       }
@@ -94,14 +96,14 @@ final class RestoreCommand extends Subcommand {
     }
     try (KubernetesCluster cluster =
         target()
-            .kubernetes(
+            .openKubernetes(
                 name, "Use coxswain-store backup restore-prefix instead; see docs/history.md.")) {
       target().requireNoCredentials();
-      return prefix.run(cluster, at(), consent, terminal());
+      return prefix.run(cluster, restorePoint(), consent, terminal());
     }
   }
 
-  private RestoreSpec.At at() {
+  private RestoreSpec.At restorePoint() {
     return new RestoreSpec.At(time == null ? null : parse(time).toString(), revision);
   }
 
@@ -110,33 +112,36 @@ final class RestoreCommand extends Subcommand {
         ? RestoreSpecBuilder.builder()
             .from(RestoreSpecFromBuilder.builder().backup(backup).build())
             .build()
-        : RestoreSpecBuilder.builder().at(at()).build();
+        : RestoreSpecBuilder.builder().at(restorePoint()).build();
   }
 
-  private String ofBackup(String backup, KubernetesCluster cluster, StoreCluster resource) {
+  private String describeBackupTarget(
+      String backup, KubernetesCluster cluster, StoreCluster resource) {
     StoreBackup found =
         Optional.ofNullable(cluster.objects(StoreBackup.class).withName(backup).get())
-            .filter(one -> verified(one).isPresent())
+            .filter(one -> verifiedSnapshot(one).isPresent())
             .orElseThrow(() ->
                 new UserError(
-                    "there is no verified StoreBackup %s. %s", backup, choices(cluster, resource)));
+                    "there is no verified StoreBackup %s. %s",
+                    backup, describeRestorePoints(cluster, resource)));
     String foreign =
         found.getSpec().cluster().equals(cluster.names().name())
             ? ""
             : ", a backup of a DIFFERENT cluster, " + found.getSpec().cluster();
-    return "%s (%s%s)".formatted(verified(found).orElseThrow().takenAt(), backup, foreign);
+    return "%s (%s%s)".formatted(verifiedSnapshot(found).orElseThrow().takenAt(), backup, foreign);
   }
 
   /// Describes the target time or revision for the prompt. It first checks that the backups cover
   /// the time.
-  private String ofLog(KubernetesCluster cluster, StoreCluster resource) {
-    Optional<Instant> oldest = oldest(resource);
+  private String describePointInTime(KubernetesCluster cluster, StoreCluster resource) {
+    Optional<Instant> oldest = earliestRestorableTime(resource);
     Optional<Instant> wanted = Optional.ofNullable(time).map(RestoreCommand::parse);
     if (oldest.isEmpty()
         || wanted
             .filter(at -> at.isBefore(oldest.get()) || at.isAfter(Instant.now()))
             .isPresent()) {
-      throw new UserError("no backup covers that point in time. %s", choices(cluster, resource));
+      throw new UserError(
+          "no backup covers that point in time. %s", describeRestorePoints(cluster, resource));
     }
     return wanted.map(Instant::toString).orElse("revision " + revision);
   }
@@ -151,40 +156,42 @@ final class RestoreCommand extends Subcommand {
     }
   }
 
-  private static Optional<Instant> oldest(StoreCluster resource) {
+  private static Optional<Instant> earliestRestorableTime(StoreCluster resource) {
     return Optional.ofNullable(KubernetesCluster.status(resource).backup())
         .map(BackupStatus::oldestAt)
         .map(Instant::parse);
   }
 
-  private static Optional<StoreBackupStatus.Snapshot> verified(StoreBackup backup) {
+  private static Optional<StoreBackupStatus.Snapshot> verifiedSnapshot(StoreBackup backup) {
     return Optional.ofNullable(backup.getStatus())
         .filter(status -> status.phase() == StoreBackupStatus.Phase.VERIFIED)
         .map(StoreBackupStatus::snapshot);
   }
 
-  private static String choices(KubernetesCluster cluster, StoreCluster resource) {
+  private static String describeRestorePoints(KubernetesCluster cluster, StoreCluster resource) {
     List<StoreBackup> backups =
         cluster.objects(StoreBackup.class).list().getItems().stream()
             .filter(one -> one.getSpec().cluster().equals(cluster.names().name()))
-            .filter(one -> verified(one).isPresent())
+            .filter(one -> verifiedSnapshot(one).isPresent())
             .sorted(
                 Comparator.comparing(
-                    one -> String.valueOf(verified(one).orElseThrow().takenAt()),
+                    one -> String.valueOf(verifiedSnapshot(one).orElseThrow().takenAt()),
                     Comparator.reverseOrder()))
             .limit(LISTED_MAX)
             .toList();
     if (backups.isEmpty()) {
       return cluster.title() + " has no verified backups. See docs/backup.md to set them up.";
     }
-    return oldest(resource).map("The earliest restorable time is %s. "::formatted).orElse("")
+    return earliestRestorableTime(resource)
+            .map("The earliest restorable time is %s. "::formatted)
+            .orElse("")
         + backups.stream()
             .map(one ->
                 "\n  --backup %s   taken %s, revision %d"
                     .formatted(
                         one.getMetadata().getName(),
-                        verified(one).orElseThrow().takenAt(),
-                        verified(one).orElseThrow().revision()))
+                        verifiedSnapshot(one).orElseThrow().takenAt(),
+                        verifiedSnapshot(one).orElseThrow().revision()))
             .collect(Collectors.joining("", "Most recent backups:", ""));
   }
 }

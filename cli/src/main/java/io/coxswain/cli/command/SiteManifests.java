@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param wanted the name, peer URL and role of the new site
 /// @param replicas the number of members, or null for the default
 record SiteManifests(
-    Sites inviting, ClusterNames names, SiteSpec wanted, @Nullable Integer replicas) {
+    Sites existing, ClusterNames names, SiteSpec wanted, @Nullable Integer replicas) {
   /// The spec fields that mean the same in another Kubernetes cluster.
   private static final List<String> PORTABLE =
       List.of(
@@ -46,7 +46,8 @@ record SiteManifests(
           "/tls/authorityTrustDelay");
 
   private static final List<String> CREDENTIALS =
-      List.of(ClientCredentials.AUTHORITY, ClientCredentials.CERTIFICATE, ClientCredentials.KEY);
+      List.of(
+          ClientCredentials.CA_CERTIFICATE, ClientCredentials.CERTIFICATE, ClientCredentials.KEY);
   private static final int ENDPOINTS_MAX = 16;
 
   static String secretName(ClusterNames names) {
@@ -59,9 +60,10 @@ record SiteManifests(
     requireUnused();
     KubernetesSerialization format = cluster.client().getKubernetesSerialization();
     ObjectNode resource = object(StoreCluster.class, names.name());
-    ObjectNode spec = portable(format.convertValue(inviting.resource().getSpec(), JsonNode.class));
+    ObjectNode spec =
+        portableSpec(format.convertValue(existing.resource().getSpec(), JsonNode.class));
     // Pin the version, because the new site's operator may have a different default.
-    Optional.ofNullable(KubernetesCluster.status(inviting.resource()).version())
+    Optional.ofNullable(KubernetesCluster.status(existing.resource()).version())
         .map(VersionStatus::defaults)
         .filter(_ -> spec.path("version").asText().isEmpty())
         .ifPresent(defaults -> spec.put("version", defaults.version()));
@@ -75,20 +77,21 @@ record SiteManifests(
 
   /// Until the first site has registered, its members may have URLs that only their own Kubernetes cluster resolves.
   private void requireRegistered() {
-    if (inviting.status().owner() == null) {
+    if (existing.status().owner() == null) {
       throw new UserError(
           "%s has not registered as a site yet; its condition SitesHealthy says why. Wait until it"
               + " is Ready, then try again.",
-          inviting.title());
+          existing.title());
     }
   }
 
   private void requireUnused() {
-    if (wanted.name().equals(inviting.own().name()) || inviting.others().contains(wanted.name())) {
+    if (wanted.name().equals(existing.own().name())
+        || existing.otherSites().contains(wanted.name())) {
       throw new UserError(
-          "%s already has a site %s. Set another --site.", inviting.title(), wanted.name());
+          "%s already has a site %s. Set another --site.", existing.title(), wanted.name());
     }
-    for (SitesStatus.Member member : inviting.status().knownMembers()) {
+    for (SitesStatus.Member member : existing.status().knownMembers()) {
       if (names.ordinal(member.name()).isPresent()) {
         throw new UserError(
             "the name %s is taken: the cluster has a member %s. Set another --name.",
@@ -101,7 +104,7 @@ record SiteManifests(
     }
   }
 
-  private static ObjectNode portable(JsonNode source) {
+  private static ObjectNode portableSpec(JsonNode source) {
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     spec.putObject("tls");
     for (String field : PORTABLE) {
@@ -113,16 +116,16 @@ record SiteManifests(
     return spec;
   }
 
-  private SiteSpec site(ClusterNames invitingNames) {
+  private SiteSpec site(ClusterNames existingNames) {
     List<String> endpoints =
-        inviting.status().knownMembers().stream()
+        existing.status().knownMembers().stream()
             .map(SitesStatus.Member::peerURL)
             .limit(ENDPOINTS_MAX)
             .toList();
     return wanted
         .withPeerCertificateName(
             Objects.requireNonNullElse(
-                inviting.own().peerCertificateName(), invitingNames.peerHost()))
+                existing.own().peerCertificateName(), existingNames.peerHost()))
         .withJoin(new SiteSpec.Join(endpoints, secretName(names)))
         .withLeave(null);
   }

@@ -41,14 +41,14 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
 
   /// Throws if `site` is this site. Only the operator can reject an unknown name, because a site
   /// without members is not in the status.
-  void requireOther(String site, String instead) {
+  void requireOtherSite(String site, String hint) {
     if (site.equals(own.name())) {
-      throw new UserError("%s is the site of %s itself. %s", site, title, instead);
+      throw new UserError("%s is the site of %s itself. %s", site, title, hint);
     }
   }
 
   /// The other sites that have members.
-  List<String> others() {
+  List<String> otherSites() {
     return status.knownMembers().stream()
         .flatMap(member -> Stream.ofNullable(member.site()))
         .filter(site -> !site.equals(own.name()))

@@ -48,7 +48,7 @@ final class StatusCommand extends Subcommand {
     if (name != null) {
       throw new UserError("specify a StoreCluster (%s) or --all-namespaces, not both.", name);
     }
-    try (Namespace connection = target().anyNamespace()) {
+    try (Namespace connection = target().openAllNamespaces()) {
       watch.show(
           terminal(),
           output.format,
@@ -58,12 +58,12 @@ final class StatusCommand extends Subcommand {
 
   private WatchOptions.Frame frame(Overview overview) {
     return new WatchOptions.Frame(
-        overview, OverviewScreen.of(overview, terminal().style()), overview.at());
+        overview, OverviewScreen.render(overview, terminal().style()), overview.at());
   }
 
   private WatchOptions.Frame frame(Cluster cluster) {
-    ClusterReport report = ClusterReports.of(Facts.of(cluster));
+    ClusterReport report = ClusterReports.of(Facts.collect(cluster));
     return new WatchOptions.Frame(
-        report, StatusScreen.status(report, terminal().style()), report.at());
+        report, StatusScreen.renderStatus(report, terminal().style()), report.at());
   }
 }

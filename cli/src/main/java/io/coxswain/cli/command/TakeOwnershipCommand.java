@@ -28,7 +28,7 @@ final class TakeOwnershipCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (KubernetesCluster cluster = target().kubernetes(name, "See docs/sites.md.")) {
+    try (KubernetesCluster cluster = target().openKubernetes(name, "See docs/sites.md.")) {
       // Fails for a cluster without sites.
       var _ = Sites.of(cluster);
       if (acceptDifferences) {
@@ -38,7 +38,7 @@ final class TakeOwnershipCommand extends Subcommand {
                 .formatted(cluster.title()),
             cluster.names().name());
       }
-      requests.task(
+      requests.submitTask(
           cluster,
           terminal(),
           "take-ownership",

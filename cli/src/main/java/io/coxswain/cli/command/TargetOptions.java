@@ -92,22 +92,23 @@ final class TargetOptions {
       throw new UserError("specify a StoreCluster (%s) or --endpoints, not both.", name);
     }
     boolean kubernetes = name != null || namespace != null || context != null || kubeconfig != null;
-    Optional<String> urls = setting(endpoints, "ENDPOINTS", kubernetes ? Map.of() : environment);
+    Optional<String> urls =
+        flagOrVariable(endpoints, "ENDPOINTS", kubernetes ? Map.of() : environment);
     return urls.isPresent()
         ? new EndpointCluster(List.of(urls.get().split(",", -1)), credentials(environment))
-        : kubernetes(name, "");
+        : openKubernetes(name, "");
   }
 
-  /// @param instead the advice to print if the user passed `--endpoints`
-  KubernetesCluster kubernetes(@Nullable String name, String instead) {
-    return kubernetes(name, namespace, instead);
+  /// @param nonKubernetesHint the advice to print if the user passed `--endpoints`
+  KubernetesCluster openKubernetes(@Nullable String name, String nonKubernetesHint) {
+    return openKubernetes(name, namespace, nonKubernetesHint);
   }
 
-  KubernetesCluster kubernetes(
-      @Nullable String name, @Nullable String inNamespace, String instead) {
+  KubernetesCluster openKubernetes(
+      @Nullable String name, @Nullable String inNamespace, String nonKubernetesHint) {
     if (endpoints != null) {
       throw new UserError(
-          "this command works only on a StoreCluster, not with --endpoints. %s", instead);
+          "this command works only on a StoreCluster, not with --endpoints. %s", nonKubernetesHint);
     }
     Namespace opened = Namespace.open(kubeconfig, context, inNamespace);
     return new KubernetesCluster(
@@ -124,7 +125,7 @@ final class TargetOptions {
   }
 
   /// The connection for a command about all namespaces.
-  Namespace anyNamespace() {
+  Namespace openAllNamespaces() {
     if (endpoints != null) {
       throw new UserError(
           "--all-namespaces lists StoreClusters and cannot be used with --endpoints.");
@@ -146,27 +147,27 @@ final class TargetOptions {
 
   private Map<String, String> credentials(Map<String, String> variables) {
     Map<String, String> entries = new HashMap<>();
-    setting(authority, "CACERT", variables)
-        .ifPresent(file -> entries.put(ClientCredentials.AUTHORITY, read("--cacert", file)));
-    setting(certificate, "CERT", variables)
+    flagOrVariable(authority, "CACERT", variables)
+        .ifPresent(file -> entries.put(ClientCredentials.CA_CERTIFICATE, read("--cacert", file)));
+    flagOrVariable(certificate, "CERT", variables)
         .ifPresent(file -> entries.put(ClientCredentials.CERTIFICATE, read("--cert", file)));
-    setting(key, "KEY", variables)
+    flagOrVariable(key, "KEY", variables)
         .ifPresent(file -> entries.put(ClientCredentials.KEY, read("--key", file)));
     if (entries.containsKey(ClientCredentials.CERTIFICATE)
         != entries.containsKey(ClientCredentials.KEY)) {
       throw new UserError("--cert and --key must be used together.");
     }
-    setting(user, "USER", variables)
+    flagOrVariable(user, "USER", variables)
         .map(login -> login.split(":", 2))
         .ifPresent(parts -> {
           entries.put(ClientCredentials.USERNAME, parts[0]);
-          setting(parts.length > 1 ? parts[1] : null, "PASSWORD", variables)
+          flagOrVariable(parts.length > 1 ? parts[1] : null, "PASSWORD", variables)
               .ifPresent(password -> entries.put(ClientCredentials.PASSWORD, password));
         });
     return entries;
   }
 
-  private static Optional<String> setting(
+  private static Optional<String> flagOrVariable(
       @Nullable String flag, String variable, Map<String, String> variables) {
     return Optional.ofNullable(flag)
         .or(() ->

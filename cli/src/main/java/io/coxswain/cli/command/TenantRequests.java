@@ -49,8 +49,8 @@ final class TenantRequests {
             .read(
                 addresses,
                 member -> admin(member).listTenants(ListTenantsRequest.getDefaultInstance()));
-    if (replies.stream().allMatch(reply -> reply.answer().isEmpty())) {
-      throw Reply.noneResponds(cluster.title(), Reply.silences(replies));
+    if (replies.stream().allMatch(reply -> reply.response().isEmpty())) {
+      throw Reply.noResponseError(cluster.title(), Reply.describeFailures(replies));
     }
     return LimitsReport.of(replies);
   }
@@ -64,7 +64,7 @@ final class TenantRequests {
   private static ListTenantsResponse listLocally(Channel member) {
     try {
       return admin(member)
-          .withDeadlineAfter(Members.DESCRIBE_MAX)
+          .withDeadlineAfter(Members.DESCRIBE_TIMEOUT)
           .listTenants(ListTenantsRequest.newBuilder().setSerializable(true).build());
     } catch (StatusRuntimeException failed) {
       if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
@@ -75,7 +75,7 @@ final class TenantRequests {
   }
 
   Optional<Tenant> find(String name) {
-    return atAnyMember(admin -> admin.listTenants(ListTenantsRequest.getDefaultInstance()))
+    return callAnyMember(admin -> admin.listTenants(ListTenantsRequest.getDefaultInstance()))
         .getTenantsList()
         .stream()
         .map(TenantStatus::getTenant)
@@ -85,18 +85,18 @@ final class TenantRequests {
 
   void put(Tenant tenant) {
     var _ =
-        atAnyMember(
+        callAnyMember(
             admin -> admin.putTenant(PutTenantRequest.newBuilder().setTenant(tenant).build()));
   }
 
   void delete(String name) {
     var _ =
-        atAnyMember(
+        callAnyMember(
             admin -> admin.deleteTenant(DeleteTenantRequest.newBuilder().setName(name).build()));
   }
 
-  private <T> T atAnyMember(Function<AdminGrpc.AdminBlockingStub, T> request) {
-    return Questions.first(
+  private <T> T callAnyMember(Function<AdminGrpc.AdminBlockingStub, T> request) {
+    return Questions.sendToAnyMember(
         cluster,
         addresses,
         member -> {

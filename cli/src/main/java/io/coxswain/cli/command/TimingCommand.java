@@ -41,6 +41,6 @@ final class TimingCommand extends Subcommand {
     TimingReport report = TimingReports.of(cluster.title(), replies);
     int changesMax = watch.enabled ? WATCHED_CHANGES_MAX : Integer.MAX_VALUE;
     return new WatchOptions.Frame(
-        report, TimingScreen.of(report, terminal().style(), changesMax), report.at());
+        report, TimingScreen.render(report, terminal().style(), changesMax), report.at());
   }
 }

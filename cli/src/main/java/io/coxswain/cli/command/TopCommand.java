@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         "Show the busiest key prefixes and clients, their watchers, the largest prefixes and"
             + " keys, and the usage of limits.")
 final class TopCommand extends Subcommand {
-  private static final Duration MEASURE_MAX = Duration.ofMinutes(1);
+  private static final Duration MEASURE_TIMEOUT = Duration.ofMinutes(1);
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
   @Nullable String name;
@@ -55,35 +55,35 @@ final class TopCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    within("--seconds", seconds, 60);
-    within("--depth", depth, 16);
-    within("--limit", limit, 1000);
+    requireInRange("--seconds", seconds, 60);
+    requireInRange("--depth", depth, 16);
+    requireInRange("--limit", limit, 1000);
     try (Cluster cluster = target().open(name)) {
       Members members = cluster.members();
       List<Members.Address> addresses = cluster.addresses();
       MeasureKeysResponse sizes =
-          Questions.first(
+          Questions.sendToAnyMember(
               cluster,
               addresses,
               member ->
                   UsageGrpc.newBlockingStub(member)
-                      .withDeadlineAfter(MEASURE_MAX)
+                      .withDeadlineAfter(MEASURE_TIMEOUT)
                       .measureKeys(
                           MeasureKeysRequest.newBuilder().setDepth(depth).setLimit(limit).build()));
-      terminal().say("Sampling requests for %d s...".formatted(seconds));
+      terminal().printProgress("Sampling requests for %d s...".formatted(seconds));
       UsageReport report =
           UsageReport.of(
               sample(members, addresses),
               sizes,
               new TenantRequests(cluster, addresses).localReport(),
               limit,
-              withPod(cluster));
-      terminal().show(output.format, report, TopScreen.of(report, terminal().style()));
+              addressLabeler(cluster));
+      terminal().show(output.format, report, TopScreen.render(report, terminal().style()));
     }
     return 0;
   }
 
-  private static void within(String flag, int value, int max) {
+  private static void requireInRange(String flag, int value, int max) {
     if (value < 1 || value > max) {
       throw new UserError("%s is %d, but must be from 1 to %d.", flag, value, max);
     }
@@ -93,7 +93,7 @@ final class TopCommand extends Subcommand {
       Members members, List<Members.Address> addresses) {
     SampleTrafficRequest request =
         SampleTrafficRequest.newBuilder().setMillis(seconds * 1000).setDepth(depth).build();
-    return members.ask(
+    return members.send(
         addresses,
         member ->
             UsageGrpc.newBlockingStub(member)
@@ -101,10 +101,10 @@ final class TopCommand extends Subcommand {
                 .sampleTraffic(request));
   }
 
-  private static UnaryOperator<String> withPod(Cluster cluster) {
+  private static UnaryOperator<String> addressLabeler(Cluster cluster) {
     return address ->
         cluster instanceof KubernetesCluster kubernetes
-            ? kubernetes.podAt(address).map(pod -> pod + " " + address).orElse(address)
+            ? kubernetes.findPodByIp(address).map(pod -> pod + " " + address).orElse(address)
             : address;
   }
 }

@@ -28,8 +28,8 @@ final class WatchOptions {
       Thread.sleep(REDRAW);
       try {
         showOne(terminal, format, frames.get());
-      } catch (RuntimeException passing) {
-        showFailure(terminal, format, passing);
+      } catch (RuntimeException failed) {
+        showFailure(terminal, format, failed);
       }
     }
   }
@@ -49,7 +49,7 @@ final class WatchOptions {
     if (format == Terminal.Format.TEXT) {
       terminal.redraw(text + "\nRetrying; press Ctrl-C to exit.\n");
     } else {
-      terminal.say(text);
+      terminal.printProgress(text);
     }
   }
 }

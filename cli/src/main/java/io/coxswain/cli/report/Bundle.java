@@ -43,7 +43,7 @@ import java.util.zip.ZipOutputStream;
 public final class Bundle {
   private static final int LOG_LINES = 5000;
   private static final int LINE_CHARS_MAX = 40_000;
-  private static final Duration METRICS_MAX = Duration.ofSeconds(10);
+  private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(10);
 
   private final Cluster cluster;
   private final Facts facts;
@@ -68,10 +68,10 @@ public final class Bundle {
       throws IOException, InterruptedException {
     Bundle bundle = new Bundle(cluster, facts);
     bundle.files.putAll(reports);
-    bundle.members();
+    bundle.addMemberFiles();
     if (cluster instanceof KubernetesCluster kubernetes) {
-      bundle.objects(kubernetes);
-      bundle.logs(kubernetes);
+      bundle.addKubernetesObjects(kubernetes);
+      bundle.addLogs(kubernetes);
     }
     bundle.files.put("missing.txt", String.join("\n", bundle.missing));
     try (ZipOutputStream zip = new ZipOutputStream(file)) {
@@ -107,18 +107,20 @@ public final class Bundle {
     }
   }
 
-  private void members() throws InterruptedException {
+  private void addMemberFiles() throws InterruptedException {
     for (Reply<DescribeResponse> reply : facts.replies()) {
       add(
           folder(reply.member()) + "describe.json",
           () ->
               JsonFormat.printer()
-                  .print(reply.answer().orElseThrow(() -> new IOException(reply.silence()))));
+                  .print(reply.response().orElseThrow(() -> new IOException(reply.failure()))));
     }
     for (Members.Address address : cluster.addresses()) {
       add(
           folder(address.member()) + "metrics.txt",
-          () -> metrics(address.url().orElseThrow(() -> new IOException(address.absence()))));
+          () ->
+              fetchMetrics(
+                  address.url().orElseThrow(() -> new IOException(address.unavailableReason()))));
     }
   }
 
@@ -126,20 +128,20 @@ public final class Bundle {
     return "members/" + member.replaceAll("[^-\\w]", "_") + "/";
   }
 
-  private String metrics(URI member) throws IOException, InterruptedException {
+  private String fetchMetrics(URI member) throws IOException, InterruptedException {
     try (HttpClient http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(cluster.members().credentials().context())
+            .sslContext(cluster.members().credentials().sslContext())
             .build()) {
       return http.send(
-              HttpRequest.newBuilder(member.resolve("/metrics")).timeout(METRICS_MAX).build(),
+              HttpRequest.newBuilder(member.resolve("/metrics")).timeout(METRICS_TIMEOUT).build(),
               HttpResponse.BodyHandlers.ofString())
           .body();
     }
   }
 
-  private void objects(KubernetesCluster kubernetes) throws InterruptedException {
+  private void addKubernetesObjects(KubernetesCluster kubernetes) throws InterruptedException {
     String name = kubernetes.names().name();
     Pattern ours = Pattern.compile("(data-)?" + name + "(-(\\d+|backup.*|import.*|restore.*))?");
     add("storecluster.yaml", () -> yaml(facts.resource().orElseThrow()));
@@ -151,9 +153,9 @@ public final class Bundle {
                 kubernetes.objects(StoreBackup.class).list().getItems().stream()
                     .filter(backup -> backup.getSpec().cluster().equals(name))
                     .toList()));
-    add("statefulsets.yaml", () -> yaml(kubernetes.owned(StatefulSet.class)));
+    add("statefulsets.yaml", () -> yaml(kubernetes.ownedObjects(StatefulSet.class)));
     add("pods.yaml", () -> yaml(pods(kubernetes)));
-    add("volumes.yaml", () -> yaml(kubernetes.owned(PersistentVolumeClaim.class)));
+    add("volumes.yaml", () -> yaml(kubernetes.ownedObjects(PersistentVolumeClaim.class)));
     add(
         "events.yaml",
         () ->
@@ -183,8 +185,8 @@ public final class Bundle {
         Redaction.apply(serialization.convertValue(objects, JsonNode.class)));
   }
 
-  private void logs(KubernetesCluster kubernetes) throws InterruptedException {
-    for (Pod pod : KubernetesCluster.ifAllowed(() -> pods(kubernetes))) {
+  private void addLogs(KubernetesCluster kubernetes) throws InterruptedException {
+    for (Pod pod : KubernetesCluster.listOrEmpty(() -> pods(kubernetes))) {
       ContainerResource logged =
           kubernetes.client().pods().resource(pod).inContainer(OwnContainer.name(pod));
       String file = "logs/" + pod.getMetadata().getName();

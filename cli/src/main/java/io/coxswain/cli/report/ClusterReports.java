@@ -30,26 +30,29 @@ public final class ClusterReports {
     List<ClusterReport.Member> members = MemberRows.of(facts);
     Boolean available = available(facts).orElse(null);
     List<ClusterReport.Problem> problems = Problems.of(facts, members, available);
-    Optional<DescribeResponse> informant = facts.informant();
+    Optional<DescribeResponse> freshest = facts.freshestResponse();
     return new ClusterReport(
         facts.title(),
         facts.now().truncatedTo(ChronoUnit.SECONDS).toString(),
         available,
         Boolean.TRUE.equals(available)
             && problems.stream().noneMatch(ClusterReport.Problem::harmful),
-        informant
+        freshest
             .map(member -> Long.toHexString(member.getIdentity().getClusterId()))
             .orElse(facts.status().clusterId()),
-        informant.map(member -> member.getRaft().getTerm()).orElse(null),
+        freshest.map(member -> member.getRaft().getTerm()).orElse(null),
         featureLevel(facts).orElse(null),
         members,
         SitesReport.of(facts).orElse(null),
-        informant.map(ClusterReports::timing).orElse(null),
+        freshest.map(ClusterReports::timing).orElse(null),
         space(facts).orElse(null),
         facts.condition("BackupReady").map(ready -> backup(facts, ready)).orElse(null),
         facts.status().standby(),
         certificates(facts),
-        facts.condition("Progressing").map(doing -> operator(facts, doing)).orElse(null),
+        facts
+            .condition("Progressing")
+            .map(progressing -> operator(facts, progressing))
+            .orElse(null),
         problems);
   }
 
@@ -59,8 +62,8 @@ public final class ClusterReports {
     return facts
         .leader()
         .map(leader -> hasQuorum(leader.getRaft()))
-        .or(() -> facts.informant().map(member -> member.getRaft().getLeaderId() != 0))
-        .map(hasLeader -> hasLeader && !facts.writesStall())
+        .or(() -> facts.freshestResponse().map(member -> member.getRaft().getLeaderId() != 0))
+        .map(hasLeader -> hasLeader && !facts.areWritesStalled())
         .or(() ->
             facts
                 .condition("Available")
@@ -71,8 +74,8 @@ public final class ClusterReports {
   private static boolean hasQuorum(RaftStatus leader) {
     List<PeerProgress> others =
         leader.getProgressList().stream().filter(peer -> !peer.getLearner()).toList();
-    long heard = 1 + others.stream().filter(PeerProgress::getRecentlyActive).count();
-    return heard * 2 > others.size() + 1;
+    long activeVoters = 1 + others.stream().filter(PeerProgress::getRecentlyActive).count();
+    return activeVoters * 2 > others.size() + 1;
   }
 
   /// The levels come from the members, or from the status if none responds.
@@ -81,12 +84,12 @@ public final class ClusterReports {
         Optional.ofNullable(facts.status().version()).map(VersionStatus::featureLevel);
     Optional<Integer> current =
         facts
-            .informant()
+            .freshestResponse()
             .map(member -> Math.max(1, member.getIdentity().getClusterFeatureLevel()))
             .or(() -> recorded.map(FeatureLevelStatus::current));
     Optional<Integer> supported =
         facts
-            .answers()
+            .responses()
             .map(member -> Math.max(1, member.getIdentity().getFeatureLevel()))
             .min(Comparator.naturalOrder())
             .or(() -> recorded.map(FeatureLevelStatus::supported));
@@ -109,7 +112,7 @@ public final class ClusterReports {
   }
 
   private static Optional<ClusterReport.Space> space(Facts facts) {
-    List<SpaceStatus> all = facts.answers().map(DescribeResponse::getSpace).toList();
+    List<SpaceStatus> all = facts.responses().map(DescribeResponse::getSpace).toList();
     return all.stream()
         .min(
             Comparator.comparingLong(
@@ -119,7 +122,7 @@ public final class ClusterReports {
                 fullest.getUsedBytes(),
                 fullest.getSettings().getQuotaBytes(),
                 all.stream().mapToLong(SpaceStatus::getDiskFreeBytes).min().orElseThrow(),
-                facts.informant().orElseThrow().getSpace().getAlarmsList().stream()
+                facts.freshestResponse().orElseThrow().getSpace().getAlarmsList().stream()
                     .map(alarm -> alarm.getAlarm().name())
                     .distinct()
                     .toList()));
@@ -135,32 +138,32 @@ public final class ClusterReports {
   }
 
   private static List<ClusterReport.Certificate> certificates(Facts facts) {
-    Map<String, Instant> ends = new TreeMap<>(facts.certificateEnds());
+    Map<String, Instant> expiries = new TreeMap<>(facts.certificateExpiries());
     facts
         .replies()
         .forEach(reply ->
             reply
-                .certificateEnd()
-                .ifPresent(end -> ends.put("presented by " + reply.member(), end)));
-    return ends.entrySet().stream()
+                .certificateExpiry()
+                .ifPresent(end -> expiries.put("presented by " + reply.member(), end)));
+    return expiries.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .map(end -> new ClusterReport.Certificate(end.getKey(), end.getValue().toString()))
         .toList();
   }
 
-  private static ClusterReport.Operator operator(Facts facts, Condition doing) {
+  private static ClusterReport.Operator operator(Facts facts, Condition progressing) {
     OperationStatus operation = facts.status().operation();
     return new ClusterReport.Operator(
-        doing.reason(),
-        doing.message(),
+        progressing.reason(),
+        progressing.message(),
         operation == null
             ? null
             : "%s: %s, since %s"
                 .formatted(operation.member(), operation.step(), operation.startedAt()),
-        facts.tasks().stream().flatMap(task -> open(task).stream()).toList());
+        facts.tasks().stream().flatMap(task -> describeIfUnfinished(task).stream()).toList());
   }
 
-  private static Optional<String> open(StoreTask task) {
+  private static Optional<String> describeIfUnfinished(StoreTask task) {
     StoreTaskStatus status =
         Objects.requireNonNullElse(task.getStatus(), StoreTaskStatus.UNWRITTEN);
     return status.phase() != null && status.phase().isLast()

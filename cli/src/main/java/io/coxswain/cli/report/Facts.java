@@ -28,68 +28,70 @@ import java.util.stream.Stream;
 /// The raw inputs of a [ClusterReport].
 ///
 /// @param resource the StoreCluster, or empty without Kubernetes
-/// @param stalls see [OlderMembers#stalls]
+/// @param stalls see [OlderMembers#detectStalls]
 public record Facts(
     String title,
     Instant now,
     List<Reply<DescribeResponse>> replies,
     Optional<StoreCluster> resource,
     List<StoreTask> tasks,
-    Map<String, Instant> certificateEnds,
+    Map<String, Instant> certificateExpiries,
     List<Finding> stalls) {
 
   /// Orders responses from the least to the most up to date.
-  static final Comparator<DescribeResponse> BY_KNOWLEDGE =
+  static final Comparator<DescribeResponse> BY_FRESHNESS =
       Comparator.comparingLong((DescribeResponse member) -> member.getRaft().getTerm())
           .thenComparing(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
           .thenComparingLong(member -> member.getRaft().getAppliedIndex());
 
   /// Queries the members and the API server.
-  public static Facts of(Cluster cluster) {
+  public static Facts collect(Cluster cluster) {
     Optional<KubernetesCluster> kubernetes =
         cluster instanceof KubernetesCluster found ? Optional.of(found) : Optional.empty();
     Optional<StoreCluster> resource = kubernetes.map(KubernetesCluster::resource);
     CompletableFuture<List<Members.Address>> addresses =
         CompletableFuture.supplyAsync(cluster::addresses);
     CompletableFuture<List<Reply<DescribeResponse>>> replies =
-        addresses.thenApplyAsync(
-            all -> StallCheck.confirmed(() -> cluster.members().describe(all), Uninterruptibles::sleepUninterruptibly));
+        addresses.thenApplyAsync(all ->
+            StallCheck.confirmed(
+                () -> cluster.members().describe(all), Uninterruptibles::sleepUninterruptibly));
     List<StoreTask> tasks =
-        kubernetes.map(found -> KubernetesCluster.ifAllowed(found::tasks)).orElse(List.of());
-    Map<String, Instant> ends = cluster.certificateEnds();
+        kubernetes.map(found -> KubernetesCluster.listOrEmpty(found::tasks)).orElse(List.of());
+    Map<String, Instant> expiries = cluster.certificateExpiries();
     List<Reply<DescribeResponse>> replied = replies.join();
-    List<Finding> stalls = OlderMembers.stalls(cluster.members(), addresses.join(), replied);
-    return new Facts(cluster.title(), Instant.now(), replied, resource, tasks, ends, stalls);
+    List<Finding> stalls = OlderMembers.detectStalls(cluster.members(), addresses.join(), replied);
+    return new Facts(cluster.title(), Instant.now(), replied, resource, tasks, expiries, stalls);
   }
 
-  Stream<DescribeResponse> answers() {
-    return replies.stream().flatMap(reply -> reply.answer().stream());
+  Stream<DescribeResponse> responses() {
+    return replies.stream().flatMap(reply -> reply.response().stream());
   }
 
   /// The response of the leader of the highest reported term.
   Optional<DescribeResponse> leader() {
-    return informant().filter(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER);
+    return freshestResponse()
+        .filter(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER);
   }
 
   /// The most up-to-date response. Within the highest term, that is the leader's, or else the one
   /// with the highest applied index.
-  Optional<DescribeResponse> informant() {
-    return answers().max(BY_KNOWLEDGE);
+  Optional<DescribeResponse> freshestResponse() {
+    return responses().max(BY_FRESHNESS);
   }
 
   /// The sick members and broken links that any member reports, or that the leader's progress shows.
   List<Finding> healthFindings() {
     Health inferred =
         Health.newBuilder()
-            .addAllFindings(OlderMembers.cutOff(this))
+            .addAllFindings(OlderMembers.findCutOffVoters(this))
             .addAllFindings(stalls)
             .build();
     return HealthFindings.union(
-        Stream.concat(answers().map(DescribeResponse::getHealth), Stream.of(inferred)));
+        Stream.concat(responses().map(DescribeResponse::getHealth), Stream.of(inferred)));
   }
 
   /// Whether the cluster has a leader that fails to commit entries.
-  boolean writesStall() {
+  boolean areWritesStalled() {
     return stalls.stream().anyMatch(one -> one.getCause().equals(HealthFindings.WRITES_STALLED))
         || StallCheck.isReported(replies);
   }

@@ -27,7 +27,7 @@ final class HealthProblems {
   }
 
   /// The peers' evidence about a member that does not respond to the CLI. It may be empty.
-  static String seenByPeers(Facts facts, String member) {
+  static String peerEvidence(Facts facts, String member) {
     return facts.healthFindings().stream()
         .filter(finding -> isUnreachable(finding, member))
         .map(finding -> "; " + finding.getEvidence())
@@ -54,11 +54,11 @@ final class HealthProblems {
   /// Whether an operator is starting or stopping a member that the finding names.
   private static boolean isPlanned(Facts facts, List<Member> members, Finding finding) {
     return members.stream()
-        .filter(member -> HealthFindings.members(finding).contains(member.name()))
+        .filter(member -> HealthFindings.culprits(finding).contains(member.name()))
         .anyMatch(member ->
             facts.isManagedElsewhere(member.name())
                 ? PlannedWork.hasTurn(facts, member.site())
-                : PlannedWork.explainsSilence(facts, member.name())
+                : PlannedWork.isDownAsPlanned(facts, member.name())
                     || isLinkOfNewPod(facts, member.name(), finding));
   }
 
@@ -66,8 +66,8 @@ final class HealthProblems {
     return facts.resource().isPresent()
         && finding.getCause().equals(HealthFindings.BROKEN_LINK)
         && facts
-            .answers()
+            .responses()
             .filter(one -> one.getIdentity().getName().equals(member))
-            .anyMatch(one -> MemberHealth.of(one).startExplains(finding));
+            .anyMatch(one -> MemberHealth.of(one).isExplainedByStartup(finding));
   }
 }

@@ -44,7 +44,7 @@ public record LimitsReport(List<Row> tenants, List<String> missing) {
   public static LimitsReport of(List<Reply<ListTenantsResponse>> replies) {
     return new LimitsReport(
         replies.stream()
-            .flatMap(reply -> reply.answer().stream())
+            .flatMap(reply -> reply.response().stream())
             .flatMap(response -> response.getTenantsList().stream())
             .collect(
                 Collectors.groupingBy(
@@ -54,8 +54,8 @@ public record LimitsReport(List<Row> tenants, List<String> missing) {
             .map(LimitsReport::row)
             .toList(),
         replies.stream()
-            .filter(reply -> reply.answer().isEmpty())
-            .map(reply -> reply.member() + ": " + reply.silence())
+            .filter(reply -> reply.response().isEmpty())
+            .map(reply -> reply.member() + ": " + reply.failure())
             .toList());
   }
 

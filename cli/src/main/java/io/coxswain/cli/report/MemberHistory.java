@@ -37,10 +37,10 @@ public record MemberHistory(
   }
 
   private static AdminGrpc.AdminBlockingStub admin(Channel member) {
-    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(Members.DESCRIBE_MAX);
+    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(Members.DESCRIBE_TIMEOUT);
   }
 
-  DescribeTimingHistoryResponse kept() {
+  DescribeTimingHistoryResponse historyOrEmpty() {
     return history.orElse(DescribeTimingHistoryResponse.getDefaultInstance());
   }
 

@@ -29,7 +29,7 @@ final class MemberRows {
     this.layout =
         new SiteLayout(
             facts
-                .informant()
+                .freshestResponse()
                 .map(DescribeResponse::getMembership)
                 .orElse(MembershipStatus.getDefaultInstance()));
     this.listed = layout.membership().getMembersList();
@@ -71,24 +71,28 @@ final class MemberRows {
             .filter(one -> one.member().equals(name))
             .findFirst()
             .orElseGet(() ->
-                Reply.silent(
+                Reply.failed(
                     name,
                     facts.isManagedElsewhere(name)
                         ? "it is in another site, and no member here is connected to it"
                         : "it has no pod"));
-    Optional<DescribeResponse> answer =
-        reply.answer().filter(one -> one.getIdentity().getName().equals(name));
-    String silence =
-        reply.answer().isPresent() ? "a different member responds at its address" : reply.silence();
+    Optional<DescribeResponse> response =
+        reply.response().filter(one -> one.getIdentity().getName().equals(name));
+    String failure =
+        reply.response().isPresent()
+            ? "a different member responds at its address"
+            : reply.failure();
     return new ClusterReport.Member(
         name,
-        member.map(this::role).orElseGet(() -> rememberedRole(status)),
+        member.map(this::role).orElseGet(() -> roleFromStatus(status)),
         member.map(one -> siteOf(one.getID())).filter(site -> !site.isEmpty()).orElse(null),
         status.map(MemberStatus::zone).orElse(null),
         status.map(MemberStatus::node).orElse(null),
-        answer.isPresent() || member.filter(this::needsNoResponse).isPresent() ? null : silence,
+        response.isPresent() || member.filter(this::isResponseOptional).isPresent()
+            ? null
+            : failure,
         member.flatMap(this::lag).orElse(null),
-        answer.map(this::figures).orElse(null));
+        response.map(this::figures).orElse(null));
   }
 
   private String siteOf(long memberId) {
@@ -98,10 +102,10 @@ final class MemberRows {
   /// Whether a missing response is normal because the member is in another site. The CLI may be
   /// unable to reach that site, so peer connections show whether the member runs. A learner there
   /// may not have started yet.
-  private boolean needsNoResponse(Member member) {
+  private boolean isResponseOptional(Member member) {
     boolean connected =
         facts
-            .answers()
+            .responses()
             .flatMap(one -> link(one.getTelemetry(), member).stream())
             .anyMatch(ClusterReport.Link::connected);
     if (facts.resource().isPresent()) {
@@ -110,17 +114,17 @@ final class MemberRows {
     String site = siteOf(member.getID());
     return connected
         && !site.isEmpty()
-        && facts.answers().noneMatch(one -> siteOf(one.getIdentity().getMemberId()).equals(site));
+        && facts.responses().noneMatch(one -> siteOf(one.getIdentity().getMemberId()).equals(site));
   }
 
   private String role(Member member) {
-    if (facts.informant().orElseThrow().getRaft().getLeaderId() == member.getID()) {
+    if (facts.freshestResponse().orElseThrow().getRaft().getLeaderId() == member.getID()) {
       return LEADER;
     }
     return member.getIsLearner() ? "learner" : "voter";
   }
 
-  private String rememberedRole(Optional<MemberStatus> status) {
+  private String roleFromStatus(Optional<MemberStatus> status) {
     return status
         .filter(_ -> listed.isEmpty())
         .map(MemberStatus::role)

@@ -30,16 +30,16 @@ final class OlderMembers {
   private OlderMembers() {}
 
   /// Finds the voters of an older release that respond to the CLI but not to the leader.
-  static List<Finding> cutOff(Facts facts) {
-    List<Long> unheard =
+  static List<Finding> findCutOffVoters(Facts facts) {
+    List<Long> inactive =
         facts.leader().stream()
             .flatMap(leader -> voters(leader.getRaft()))
             .filter(peer -> !peer.getRecentlyActive())
             .map(PeerProgress::getMemberId)
             .toList();
     return facts
-        .answers()
-        .filter(one -> !one.hasHealth() && unheard.contains(one.getIdentity().getMemberId()))
+        .responses()
+        .filter(one -> !one.hasHealth() && inactive.contains(one.getIdentity().getMemberId()))
         .map(one -> one.getIdentity().getName())
         .map(name ->
             finding(
@@ -54,38 +54,39 @@ final class OlderMembers {
   /// entries advance, for at most about two election timeouts.
   ///
   /// @param replies the replies in the order of `addresses`
-  static List<Finding> stalls(
+  static List<Finding> detectStalls(
       Members members, List<Members.Address> addresses, List<Reply<DescribeResponse>> replies) {
-    List<Optional<DescribeResponse>> responses = replies.stream().map(Reply::answer).toList();
-    Optional<DescribeResponse> informant =
-        responses.stream().flatMap(Optional::stream).max(Facts.BY_KNOWLEDGE);
+    List<Optional<DescribeResponse>> responses = replies.stream().map(Reply::response).toList();
+    Optional<DescribeResponse> freshest =
+        responses.stream().flatMap(Optional::stream).max(Facts.BY_FRESHNESS);
     if (responses.stream().flatMap(Optional::stream).allMatch(DescribeResponse::hasHealth)) {
       return List.of();
     }
-    Members.Address address = addresses.get(responses.indexOf(informant));
-    return stalls(
-        informant.orElseThrow(),
+    Members.Address address = addresses.get(responses.indexOf(freshest));
+    return detectStalls(
+        freshest.orElseThrow(),
         () -> {
           Uninterruptibles.sleepUninterruptibly(POLL);
-          return members.describe(List.of(address)).getFirst().answer();
+          return members.describe(List.of(address)).getFirst().response();
         });
   }
 
-  static List<Finding> stalls(DescribeResponse first, Supplier<Optional<DescribeResponse>> poll) {
+  static List<Finding> detectStalls(
+      DescribeResponse first, Supplier<Optional<DescribeResponse>> poll) {
     long election = first.getTiming().getCurrent().getElectionNanos();
     int polls = Math.clamp(2 * election / POLL.toNanos(), POLLS_MIN, POLLS_MAX);
-    List<Finding> stuck = stuck(first, first.getRaft());
+    List<Finding> stuck = stallsSince(first, first.getRaft());
     for (int i = 0; i < polls && !stuck.isEmpty(); i++) {
       Optional<DescribeResponse> next = poll.get();
       if (next.isEmpty()) {
         break;
       }
-      stuck = stuck(first, next.get().getRaft());
+      stuck = stallsSince(first, next.get().getRaft());
     }
     return stuck;
   }
 
-  private static List<Finding> stuck(DescribeResponse first, RaftStatus now) {
+  private static List<Finding> stallsSince(DescribeResponse first, RaftStatus now) {
     RaftStatus before = first.getRaft();
     if (before.getRole() != RaftRole.RAFT_ROLE_LEADER) {
       return List.of();

@@ -52,15 +52,15 @@ public record Overview(String at, List<Row> clusters) {
             && resource.at("/metadata/generation").asLong()
                 == resource.at("/status/observedGeneration").asLong();
     State state = state(resource, current);
-    boolean unseen = !current && state == State.RECONCILING;
+    boolean unreconciled = !current && state == State.RECONCILING;
     return new Row(
         resource.at("/metadata/namespace").asText(),
         resource.at("/metadata/name").asText(),
         resource.at("/status/ready").asText("-"),
         resource.at("/status/leader/name").asText("-"),
         state,
-        unseen ? "OperatorSilent" : ready.path("reason").asText(),
-        unseen
+        unreconciled ? "OperatorSilent" : ready.path("reason").asText(),
+        unreconciled
             ? "the operator has not reconciled the current spec"
             : ready.path("message").asText());
   }
@@ -70,16 +70,16 @@ public record Overview(String at, List<Row> clusters) {
         .contains(condition(resource, "Available").path("reason").asText())) {
       return State.UNAVAILABLE;
     }
-    if (holds(resource, "Stalled")) {
+    if (isConditionTrue(resource, "Stalled")) {
       return State.STALLED;
     }
-    if (holds(resource, "Degraded")) {
+    if (isConditionTrue(resource, "Degraded")) {
       return State.DEGRADED;
     }
-    return current && holds(resource, "Ready") ? State.READY : State.RECONCILING;
+    return current && isConditionTrue(resource, "Ready") ? State.READY : State.RECONCILING;
   }
 
-  private static boolean holds(JsonNode resource, String type) {
+  private static boolean isConditionTrue(JsonNode resource, String type) {
     return condition(resource, type).path("status").asText().equals("True");
   }
 

@@ -17,12 +17,12 @@ final class PlannedWork {
   private PlannedWork() {}
 
   /// Whether a member does not respond because it is starting or stopping as planned.
-  static boolean explainsSilence(Facts facts, String member) {
+  static boolean isDownAsPlanned(Facts facts, String member) {
     boolean planned =
-        operation(facts).filter(one -> one.member().equals(member)).isPresent()
-            || has(facts, "Available", Reason.RESTORING)
+        recentOperation(facts).filter(one -> one.member().equals(member)).isPresent()
+            || hasReason(facts, "Available", Reason.RESTORING)
             || Stream.of(Reason.MEMBERS_STARTING, Reason.BOOTSTRAPPING, Reason.HIBERNATING)
-                .anyMatch(reason -> has(facts, "Degraded", reason));
+                .anyMatch(reason -> hasReason(facts, "Degraded", reason));
     return planned
         && facts.memberStatuses().stream()
             .filter(status -> status.name().equals(member))
@@ -42,18 +42,19 @@ final class PlannedWork {
   }
 
   /// Whether a condition has this reason only because a new member is starting.
-  static boolean explains(Facts facts, Reason reason) {
+  static boolean isExpectedReason(Facts facts, Reason reason) {
     return reason == Reason.VOLUMES_PENDING
-        && (operation(facts).isPresent() || has(facts, "Degraded", Reason.BOOTSTRAPPING));
+        && (recentOperation(facts).isPresent()
+            || hasReason(facts, "Degraded", Reason.BOOTSTRAPPING));
   }
 
-  private static Optional<OperationStatus> operation(Facts facts) {
+  private static Optional<OperationStatus> recentOperation(Facts facts) {
     return Optional.ofNullable(facts.status().operation())
         .filter(one -> one.failedJoins() == null)
         .filter(one -> Instant.parse(one.startedAt()).plus(OPERATION_MAX).isAfter(facts.now()));
   }
 
-  private static boolean has(Facts facts, String type, Reason reason) {
+  private static boolean hasReason(Facts facts, String type, Reason reason) {
     return facts
         .condition(type)
         .filter(one -> one.reason().equals(reason.pascalCase()))

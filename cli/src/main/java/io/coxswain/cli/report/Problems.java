@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// Collects a cluster's problems: unresponsive members, diagnosis findings and unhealthy
 /// conditions. A lost quorum comes first, and otherwise causes come before their consequences.
 final class Problems {
-  /// @param good the condition's status in a healthy cluster
-  private record Watched(String type, String good, boolean harmful) {}
+  /// @param healthyStatus the condition's status in a healthy cluster
+  private record Watched(String type, String healthyStatus, boolean harmful) {}
 
   private static final List<Watched> CONDITIONS =
       List.of(
@@ -43,11 +43,11 @@ final class Problems {
           new Watched("TopologyHealthy", "True", false));
 
   /// Reasons that reflect the user's configuration and are not reported.
-  private static final Set<Reason> CHOSEN =
+  private static final Set<Reason> IGNORED_REASONS =
       Set.of(Reason.NO_TLS, Reason.NO_AUTH, Reason.NO_BACKUP, Reason.PLACES_UNKNOWN);
 
   /// Reasons that are only warnings, because the state is transient or was requested.
-  private static final Set<Reason> MILD =
+  private static final Set<Reason> WARNING_REASONS =
       Set.of(
           Reason.BOOTSTRAPPING,
           Reason.MEMBERS_STARTING,
@@ -81,15 +81,15 @@ final class Problems {
   /// @param available null if the availability is unknown
   static List<Problem> of(Facts facts, List<Member> members, @Nullable Boolean available) {
     Problems problems = new Problems(facts, available);
-    problems.silent(members);
+    problems.addUnresponsiveMembers(members);
     problems.found.addAll(HealthProblems.of(facts, members));
-    problems.findings();
-    problems.corruption();
-    if (Boolean.FALSE.equals(available) && problems.isNewsToTheOperator()) {
-      problems.noQuorum(members);
+    problems.addFindings();
+    problems.addCorruptionAlarms();
+    if (Boolean.FALSE.equals(available) && problems.isOutageMissingFromStatus()) {
+      problems.addOutage(members);
     }
-    CONDITIONS.forEach(problems::condition);
-    facts.resource().ifPresent(problems::unseen);
+    CONDITIONS.forEach(problems::addIfUnhealthy);
+    facts.resource().ifPresent(problems::addIfUnreconciled);
     facts.resource().flatMap(Exposure::problem).ifPresent(problems.found::add);
     return problems.found.stream()
         .sorted(
@@ -103,27 +103,28 @@ final class Problems {
     found.add(new Problem(reason, culprit, true, null, evidence, "", remedy));
   }
 
-  private void silent(List<Member> members) {
-    List<Member> silent = members.stream().filter(member -> member.silence() != null).toList();
+  private void addUnresponsiveMembers(List<Member> members) {
+    List<Member> unresponsive =
+        members.stream().filter(member -> member.silence() != null).toList();
     boolean onlyFromHere =
-        silent.size() == members.size()
+        unresponsive.size() == members.size()
             && facts.condition("Available").filter(one -> one.status().equals("True")).isPresent();
-    if (onlyFromHere && !silent.isEmpty()) {
+    if (onlyFromHere && !unresponsive.isEmpty()) {
       add(
           "NotReachedFromHere",
           "",
           "no member is reachable from this machine (%s); this report shows the last status that the operator wrote"
-              .formatted(silent.getFirst().silence()),
+              .formatted(unresponsive.getFirst().silence()),
           "Check that you have RBAC permission to create pods/portforward and, with TLS, to read"
               + " the cluster's Secrets.");
       return;
     }
-    for (Member member : silent) {
+    for (Member member : unresponsive) {
       if (facts.isManagedElsewhere(member.name())) {
-        silentElsewhere(member);
+        addUnresponsiveRemoteMember(member);
         continue;
       }
-      if (PlannedWork.explainsSilence(facts, member.name())) {
+      if (PlannedWork.isDownAsPlanned(facts, member.name())) {
         continue;
       }
       String termination =
@@ -136,12 +137,12 @@ final class Problems {
       add(
           "MemberSilent",
           member.name(),
-          member.silence() + HealthProblems.seenByPeers(facts, member.name()) + termination,
-          howToLook(member.name(), termination));
+          member.silence() + HealthProblems.peerEvidence(facts, member.name()) + termination,
+          troubleshootingAdvice(member.name(), termination));
     }
   }
 
-  private void silentElsewhere(Member member) {
+  private void addUnresponsiveRemoteMember(Member member) {
     found.add(
         new Problem(
             "MemberSilent",
@@ -154,14 +155,14 @@ final class Problems {
                 + " If the site is permanently lost, see docs/sites.md."));
   }
 
-  private String howToLook(String member, String termination) {
+  private String troubleshootingAdvice(String member, String termination) {
     return facts
         .resource()
         .map(StoreCluster::getMetadata)
         .map(cluster ->
             "If it does not recover, run kubectl describe pod %2$s -n %1$s and kubectl logs %2$s -n %1$s -c store --previous. %3$s"
                 .formatted(
-                    cluster.getNamespace(), member, lastResort(cluster, member, termination)))
+                    cluster.getNamespace(), member, recoveryAdvice(cluster, member, termination)))
         .orElse(
             "Check that its process is running and reachable. If it exited, its logs give the"
                 + " reason.");
@@ -169,7 +170,7 @@ final class Problems {
 
   /// Returns the advice for a member that does not recover. It suggests replacement only where that
   /// helps: replacement adds no memory, and needs a quorum.
-  private String lastResort(ObjectMeta cluster, String member, String termination) {
+  private String recoveryAdvice(ObjectMeta cluster, String member, String termination) {
     if (termination.contains("OOMKilled") || termination.contains("OutOfMemoryError")) {
       return "It ran out of memory: check spec.pod.resources.limits.memory, and Java options in"
           + " spec.pod.env. docs/troubleshooting.md lists the causes.";
@@ -183,10 +184,10 @@ final class Problems {
             .formatted(cluster.getName(), member, cluster.getNamespace());
   }
 
-  private void findings() {
-    Optional<DescribeResponse> informant = facts.informant();
-    if (informant.isPresent()) {
-      Assessment assessment = informant.get().getAssessment();
+  private void addFindings() {
+    Optional<DescribeResponse> freshest = facts.freshestResponse();
+    if (freshest.isPresent()) {
+      Assessment assessment = freshest.get().getAssessment();
       Stream.concat(
               assessment.getFindingsList().stream(), assessment.getFurtherFindingsList().stream())
           .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
@@ -197,7 +198,7 @@ final class Problems {
     Stream.ofNullable(facts.status().timing())
         .flatMap(timing -> Stream.ofNullable(timing.findings()))
         .flatMap(List::stream)
-        .forEach(this::finding);
+        .forEach(this::addFinding);
   }
 
   private void addUnlessListed(Problem problem) {
@@ -208,7 +209,7 @@ final class Problems {
     }
   }
 
-  private void finding(TimingStatus.Finding finding) {
+  private void addFinding(TimingStatus.Finding finding) {
     found.add(
         new Problem(
             finding.reason(),
@@ -220,15 +221,15 @@ final class Problems {
             remedy(Reason.ofFinding(finding.reason()))));
   }
 
-  private void corruption() {
-    facts.informant().stream()
+  private void addCorruptionAlarms() {
+    facts.freshestResponse().stream()
         .flatMap(member -> member.getSpace().getAlarmsList().stream())
         .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
         .forEach(alarm ->
             add(
                 "Corrupt",
                 facts
-                    .answers()
+                    .responses()
                     .map(DescribeResponse::getIdentity)
                     .filter(member -> member.getMemberId() == alarm.getMemberID())
                     .map(member -> member.getName())
@@ -239,16 +240,16 @@ final class Problems {
                 "Replace the member, then run: etcdctl alarm disarm"));
   }
 
-  private boolean isNewsToTheOperator() {
+  private boolean isOutageMissingFromStatus() {
     return facts.condition("Available").filter(one -> one.status().equals("False")).isEmpty();
   }
 
-  private void noQuorum(List<Member> members) {
+  private void addOutage(List<Member> members) {
     List<Member> voters =
         members.stream().filter(one -> one.role().matches("leader|voter")).toList();
-    long answering = voters.stream().filter(one -> one.silence() == null).count();
-    Reason reason = answering * 2 > voters.size() ? Reason.NO_LEADER : Reason.QUORUM_LOST;
-    if (reason == Reason.NO_LEADER && facts.writesStall()) {
+    long responding = voters.stream().filter(one -> one.silence() == null).count();
+    Reason reason = responding * 2 > voters.size() ? Reason.NO_LEADER : Reason.QUORUM_LOST;
+    if (reason == Reason.NO_LEADER && facts.areWritesStalled()) {
       add(
           Reason.WRITES_STALLED.pascalCase(),
           "",
@@ -260,24 +261,28 @@ final class Problems {
         reason.pascalCase(),
         "",
         "%d of %d voters respond, and no leader is in contact with a quorum"
-            .formatted(answering, voters.size()),
+            .formatted(responding, voters.size()),
         remedy(reason));
   }
 
-  private void condition(Watched watched) {
+  private void addIfUnhealthy(Watched watched) {
     Optional<Condition> bad =
-        facts.condition(watched.type()).filter(one -> !one.status().equals(watched.good()));
+        facts
+            .condition(watched.type())
+            .filter(one -> !one.status().equals(watched.healthyStatus()));
     if (bad.isEmpty() || found.stream().anyMatch(one -> one.reason().equals(bad.get().reason()))) {
       return;
     }
     Condition condition = bad.get();
     Reason reason = Reason.ofFinding(condition.reason());
-    if (!CHOSEN.contains(reason) && !followsFromLostQuorum(reason)) {
+    if (!IGNORED_REASONS.contains(reason) && !followsFromLostQuorum(reason)) {
       found.add(
           new Problem(
               condition.reason(),
               "",
-              watched.harmful() && !MILD.contains(reason) && !PlannedWork.explains(facts, reason),
+              watched.harmful()
+                  && !WARNING_REASONS.contains(reason)
+                  && !PlannedWork.isExpectedReason(facts, reason),
               condition.lastTransitionTime(),
               condition.message(),
               "",
@@ -292,7 +297,7 @@ final class Problems {
         && found.stream().anyMatch(one -> one.reason().equals(Reason.QUORUM_LOST.pascalCase()));
   }
 
-  private void unseen(StoreCluster resource) {
+  private void addIfUnreconciled(StoreCluster resource) {
     if (!Objects.equals(
         resource.getMetadata().getGeneration(), facts.status().observedGeneration())) {
       found.add(

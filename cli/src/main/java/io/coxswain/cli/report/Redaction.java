@@ -45,7 +45,7 @@ final class Redaction {
             .filter(name -> !name.startsWith("coxswain.dev/"))
             .forEach(name -> annotations.put(name, MARK));
       }
-      object.path("env").forEach(Redaction::variable);
+      object.path("env").forEach(Redaction::redactVariable);
     }
     node.forEach(Redaction::apply);
     return node;
@@ -53,7 +53,7 @@ final class Redaction {
 
   /// Redacts an environment variable's value. Non-secret `ETCD_` settings are kept, because
   /// troubleshooting needs them.
-  private static void variable(JsonNode entry) {
+  private static void redactVariable(JsonNode entry) {
     String name = entry.path("name").asText();
     boolean setting = name.startsWith("ETCD_") && !name.matches(".*(PASSWORD|SECRET|TOKEN).*");
     if (entry instanceof ObjectNode variable && variable.has("value") && !setting) {

@@ -48,13 +48,13 @@ public record SitesReport(
   /// Empty if the cluster has no sites.
   static Optional<SitesReport> of(Facts facts) {
     return facts
-        .informant()
+        .freshestResponse()
         .filter(member -> member.getMembership().getSitesCount() > 0)
-        .map(SitesReport::described)
-        .or(() -> Optional.ofNullable(facts.status().sites()).map(SitesReport::recorded));
+        .map(SitesReport::fromMember)
+        .or(() -> Optional.ofNullable(facts.status().sites()).map(SitesReport::fromStatus));
   }
 
-  private static SitesReport described(DescribeResponse member) {
+  private static SitesReport fromMember(DescribeResponse member) {
     SiteLayout layout = new SiteLayout(member.getMembership());
     Placement placement = member.getAssessment().getPlacement();
     Coordination shared =
@@ -71,7 +71,7 @@ public record SitesReport(
             .sorted()
             .map(name -> site(name, layout, placement))
             .toList(),
-        layout.tolerance(),
+        layout.describeFaultTolerance(),
         Strings.emptyToNull(placement.getTarget()),
         Strings.emptyToNull(shared.getOwner()),
         Strings.emptyToNull(turn.getSite()),
@@ -106,13 +106,13 @@ public record SitesReport(
             .orElse(null));
   }
 
-  private static SitesReport recorded(SitesStatus status) {
+  private static SitesReport fromStatus(SitesStatus status) {
     return new SitesReport(
         status.knownMembers().stream()
             .flatMap(member -> Stream.ofNullable(member.site()))
             .distinct()
             .sorted()
-            .map(name -> recorded(name, status))
+            .map(name -> fromStatus(name, status))
             .toList(),
         null,
         null,
@@ -121,7 +121,7 @@ public record SitesReport(
         null);
   }
 
-  private static Site recorded(String name, SitesStatus status) {
+  private static Site fromStatus(String name, SitesStatus status) {
     return new Site(
         name,
         null,

@@ -27,8 +27,8 @@ final class StallCheck {
   /// Whether the most up-to-date member has a leader that does not work.
   static boolean isReported(List<Reply<DescribeResponse>> replies) {
     return replies.stream()
-        .flatMap(reply -> reply.answer().stream())
-        .max(Facts.BY_KNOWLEDGE)
+        .flatMap(reply -> reply.response().stream())
+        .max(Facts.BY_FRESHNESS)
         .filter(member -> member.getRaft().getLeaderId() != 0)
         .filter(member -> member.hasHealth() && !member.getHealth().getLeaderWorks())
         .isPresent();

@@ -36,7 +36,7 @@ public final class TimingReports {
   private static final Duration STARTED_TOGETHER = Duration.ofSeconds(30);
 
   private final Instant now;
-  private final DescribeResponse informant;
+  private final DescribeResponse freshest;
   private final List<MemberHistory> members;
 
   private record Seen(Instant at, TimingEpoch epoch) {
@@ -54,21 +54,21 @@ public final class TimingReports {
     }
   }
 
-  private TimingReports(Instant now, DescribeResponse informant, List<MemberHistory> responses) {
+  private TimingReports(Instant now, DescribeResponse freshest, List<MemberHistory> responses) {
     this.now = now;
-    this.informant = informant;
+    this.freshest = freshest;
     this.members = responses.stream().filter(this::isOfThisCluster).toList();
   }
 
   /// @throws UserError if no member has responded
   public static TimingReport of(String cluster, List<Reply<MemberHistory>> replies) {
     List<MemberHistory> responses =
-        replies.stream().flatMap(reply -> reply.answer().stream()).toList();
-    DescribeResponse informant =
+        replies.stream().flatMap(reply -> reply.response().stream()).toList();
+    DescribeResponse freshest =
         responses.stream()
             .map(MemberHistory::described)
-            .max(Facts.BY_KNOWLEDGE)
-            .orElseThrow(() -> Reply.noneResponds(cluster, Reply.silences(replies)));
+            .max(Facts.BY_FRESHNESS)
+            .orElseThrow(() -> Reply.noResponseError(cluster, Reply.describeFailures(replies)));
     // Use the time of the last response, so that waiting for an unresponsive member does not make
     // the other members' points look old.
     Instant now =
@@ -76,37 +76,37 @@ public final class TimingReports {
             .map(MemberHistory::receivedAt)
             .max(Comparator.naturalOrder())
             .orElseThrow();
-    TimingReports merged = new TimingReports(now, informant, responses);
+    TimingReports merged = new TimingReports(now, freshest, responses);
     return new TimingReport(
         cluster,
-        text(now),
-        merged.inForce().timeouts(),
-        informant.getAssessment().getPolicy().getAutomatic(),
-        epoch(merged.inForce()).reason(),
+        formatTime(now),
+        merged.currentEpoch().timeouts(),
+        freshest.getAssessment().getPolicy().getAutomatic(),
+        epoch(merged.currentEpoch()).reason(),
         merged.target().orElse(null),
         merged.epochs(),
         merged.roundTrips(),
         merged.perMember(_ -> true, TimingSample::getPauseMillis),
         merged.perMember(TimingSample::hasFsyncMillis, TimingSample::getFsyncMillis),
         replies.stream()
-            .flatMap(reply -> merged.gap(reply).map(why -> reply.member() + ": " + why).stream())
+            .flatMap(reply ->
+                merged.whyIncomplete(reply).map(why -> reply.member() + ": " + why).stream())
             .toList());
   }
 
   private boolean isOfThisCluster(MemberHistory member) {
-    return member.described().getIdentity().getClusterId()
-        == informant.getIdentity().getClusterId();
+    return member.described().getIdentity().getClusterId() == freshest.getIdentity().getClusterId();
   }
 
   /// The current epoch, which is also available from members that keep no history.
-  private Seen inForce() {
-    Timing current = informant.getTiming().getCurrent();
+  private Seen currentEpoch() {
+    Timing current = freshest.getTiming().getCurrent();
     TimingEpoch.Builder epoch =
         TimingEpoch.newBuilder()
             .setEpoch(current.getEpoch())
             .setHeartbeatMillis(TimeUnit.NANOSECONDS.toMillis(current.getHeartbeatNanos()))
             .setElectionMillis(TimeUnit.NANOSECONDS.toMillis(current.getElectionNanos()));
-    TimingProposal change = informant.getAssessment().getChange();
+    TimingProposal change = freshest.getAssessment().getChange();
     if (change.getEpoch() == epoch.getEpoch()
         && change.getHeartbeatMillis() == epoch.getHeartbeatMillis()
         && change.getElectionMillis() == epoch.getElectionMillis()) {
@@ -116,10 +116,10 @@ public final class TimingReports {
   }
 
   private Optional<TimingReport.Target> target() {
-    Assessment assessment = informant.getAssessment();
+    Assessment assessment = freshest.getAssessment();
     TimingProposal target = assessment.getTarget();
     Timeouts timeouts = Timeouts.of(target.getHeartbeatMillis(), target.getElectionMillis());
-    if (!assessment.hasTarget() || timeouts.equals(inForce().timeouts())) {
+    if (!assessment.hasTarget() || timeouts.equals(currentEpoch().timeouts())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -127,20 +127,20 @@ public final class TimingReports {
             timeouts,
             target.getReason(),
             assessment.hasSettlesInMillis()
-                ? text(now.plusMillis(assessment.getSettlesInMillis()))
+                ? formatTime(now.plusMillis(assessment.getSettlesInMillis()))
                 : null));
   }
 
   private List<Epoch> epochs() {
     TreeMap<Long, Seen> byEpoch = new TreeMap<>();
     for (MemberHistory member : members) {
-      for (TimingEpoch epoch : member.kept().getEpochsList()) {
+      for (TimingEpoch epoch : member.historyOrEmpty().getEpochsList()) {
         byEpoch.merge(
             epoch.getEpoch(), new Seen(member.timeOf(epoch.getAgeMillis()), epoch), Seen::merge);
       }
     }
     // Merge the current epoch last, so that its reason is used only if no history has one.
-    byEpoch.merge(inForce().epoch().getEpoch(), inForce(), Seen::merge);
+    byEpoch.merge(currentEpoch().epoch().getEpoch(), currentEpoch(), Seen::merge);
     List<Seen> ordered = new ArrayList<>();
     for (Seen seen : byEpoch.descendingMap().values()) {
       // A member that catches up sees old epochs after the cluster has replaced them.
@@ -160,7 +160,7 @@ public final class TimingReports {
     boolean tuned = !seen.epoch().getReason().isEmpty();
     return new Epoch(
         seen.epoch().getEpoch(),
-        text(seen.at()),
+        formatTime(seen.at()),
         seen.timeouts(),
         tuned ? seen.epoch().getBinding() : null,
         tuned ? seen.epoch().getReason() : null);
@@ -169,7 +169,7 @@ public final class TimingReports {
   private List<Series> roundTrips() {
     Map<List<String>, List<Point>> byPair = new HashMap<>();
     for (MemberHistory member : members) {
-      for (TimingSample sample : member.kept().getSamplesList()) {
+      for (TimingSample sample : member.historyOrEmpty().getSamplesList()) {
         for (RoundTripSample trip : sample.getRoundTripsList()) {
           List<String> pair = Stream.of(name(member), name(trip.getMemberId())).sorted().toList();
           byPair
@@ -194,7 +194,7 @@ public final class TimingReports {
         .map(member ->
             new Series(
                 List.of(name(member)),
-                member.kept().getSamplesList().stream()
+                member.historyOrEmpty().getSamplesList().stream()
                     .filter(measured)
                     .map(sample -> point(member, sample, millis.applyAsDouble(sample)))
                     .toList()))
@@ -203,24 +203,26 @@ public final class TimingReports {
 
   private static Point point(MemberHistory member, TimingSample sample, double millis) {
     return new Point(
-        text(start(member, sample)),
-        text(member.timeOf(sample.getAgeMillis())),
+        formatTime(startTime(member, sample)),
+        formatTime(member.timeOf(sample.getAgeMillis())),
         Math.rint(millis * 1000) / 1000);
   }
 
-  private static Instant start(MemberHistory member, TimingSample sample) {
+  private static Instant startTime(MemberHistory member, TimingSample sample) {
     return member.timeOf(sample.getAgeMillis() + sample.getDurationMillis());
   }
 
-  private Instant start(MemberHistory member) {
-    return member.kept().getSamplesCount() == 0 ? now : start(member, member.kept().getSamples(0));
+  private Instant startTime(MemberHistory member) {
+    return member.historyOrEmpty().getSamplesCount() == 0
+        ? now
+        : startTime(member, member.historyOrEmpty().getSamples(0));
   }
 
-  private Optional<String> gap(Reply<MemberHistory> reply) {
-    if (reply.answer().isEmpty()) {
-      return Optional.of(reply.silence());
+  private Optional<String> whyIncomplete(Reply<MemberHistory> reply) {
+    if (reply.response().isEmpty()) {
+      return Optional.of(reply.failure());
     }
-    MemberHistory member = reply.answer().get();
+    MemberHistory member = reply.response().get();
     if (!isOfThisCluster(member)) {
       return Optional.of("it belongs to a different cluster");
     }
@@ -229,10 +231,12 @@ public final class TimingReports {
           "version %s keeps no history. Upgrade it, or see its current measurements with the status command."
               .formatted(member.described().getIdentity().getVersion()));
     }
-    Instant start = start(member);
-    return members.stream().anyMatch(other -> start(other).plus(STARTED_TOGETHER).isBefore(start))
+    Instant start = startTime(member);
+    return members.stream()
+            .anyMatch(other -> startTime(other).plus(STARTED_TOGETHER).isBefore(start))
         ? Optional.of(
-            "it started at %s, and has no pauses or fsyncs from before then".formatted(text(start)))
+            "it started at %s, and has no pauses or fsyncs from before then"
+                .formatted(formatTime(start)))
         : Optional.empty();
   }
 
@@ -242,7 +246,7 @@ public final class TimingReports {
 
   /// Returns the member's name, or its hex ID if it was removed.
   private String name(long id) {
-    return informant.getMembership().getMembersList().stream()
+    return freshest.getMembership().getMembersList().stream()
         .filter(member -> member.getID() == id)
         .map(EndpointCluster::nameOf)
         .findFirst()
@@ -250,7 +254,7 @@ public final class TimingReports {
   }
 
   /// Formats a time in whole seconds, so that the strings sort chronologically.
-  private static String text(Instant time) {
+  private static String formatTime(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

@@ -72,7 +72,7 @@ public record UsageReport(
           watchersBehind + more.watchersBehind);
     }
 
-    private Load named(String other) {
+    private Load withName(String other) {
       return new Load(
           other, reads, writes, otherCalls, bytesIn, bytesOut, watchers, watchersBehind);
     }
@@ -96,7 +96,7 @@ public record UsageReport(
       UnaryOperator<String> describe) {
     Map<String, String> users =
         samples.stream()
-            .flatMap(reply -> reply.answer().stream())
+            .flatMap(reply -> reply.response().stream())
             .flatMap(sample -> sample.getRowsList().stream())
             .filter(row -> !row.getUser().isEmpty())
             .map(row -> Map.entry(client(row), row.getUser()))
@@ -109,7 +109,7 @@ public record UsageReport(
         top(samples, UsageReport::prefix, limit),
         top(samples, UsageReport::client, limit).stream()
             .map(load ->
-                load.named(
+                load.withName(
                     (load.name().startsWith("(") ? load.name() : describe.apply(load.name()))
                         + users.getOrDefault(load.name(), "")))
             .toList(),
@@ -118,8 +118,8 @@ public record UsageReport(
         sizes.getPrefixesList().stream().map(UsageReport::size).toList(),
         sizes.getLargestList().stream().map(UsageReport::size).toList(),
         samples.stream()
-            .filter(reply -> reply.answer().isEmpty())
-            .map(reply -> reply.member() + ": " + reply.silence())
+            .filter(reply -> reply.response().isEmpty())
+            .map(reply -> reply.member() + ": " + reply.failure())
             .toList(),
         limits);
   }
@@ -128,7 +128,7 @@ public record UsageReport(
       List<Reply<SampleTrafficResponse>> samples, Function<Traffic, String> name, int limit) {
     Map<String, Load> sums = new TreeMap<>();
     for (SampleTrafficResponse sample :
-        samples.stream().flatMap(reply -> reply.answer().stream()).toList()) {
+        samples.stream().flatMap(reply -> reply.response().stream()).toList()) {
       for (Traffic row : sample.getRowsList()) {
         Load load = Load.of(name.apply(row), row, Math.max(1, sample.getMillis()) / 1000.0);
         sums.merge(load.name(), load, Load::plus);

@@ -17,27 +17,27 @@ public final class LimitsScreen {
 
   private LimitsScreen() {}
 
-  public static String of(LimitsReport report, Style style) {
+  public static String render(LimitsReport report, Style style) {
     String tables =
         report.tenants().isEmpty()
             ? "No limits are set. See docs/tenants.md.\n"
-            : definitions(report.tenants(), style) + "\n" + usage(report.tenants(), style);
-    return tables + missing(report, style);
+            : tenantTable(report.tenants(), style) + "\n" + usageTable(report.tenants(), style);
+    return tables + missingMemberWarnings(report, style);
   }
 
   /// Renders the tenant section of `top`, which has no table if there are no tenants.
-  static String section(LimitsReport report, Style style) {
-    return (report.tenants().isEmpty() ? "" : "\n" + usage(report.tenants(), style))
-        + missing(report, style);
+  static String renderSection(LimitsReport report, Style style) {
+    return (report.tenants().isEmpty() ? "" : "\n" + usageTable(report.tenants(), style))
+        + missingMemberWarnings(report, style);
   }
 
-  private static String missing(LimitsReport report, Style style) {
+  private static String missingMemberWarnings(LimitsReport report, Style style) {
     return report.missing().stream()
         .map(member -> style.wrapped("Limits not read: ", Tone.WARNING, member))
         .collect(Collectors.joining());
   }
 
-  private static String definitions(List<Row> tenants, Style style) {
+  private static String tenantTable(List<Row> tenants, Style style) {
     Table table = new Table(List.of("TENANT", "WEIGHT", "USERS", "PREFIXES"));
     for (Row tenant : tenants) {
       table.add(
@@ -50,10 +50,10 @@ public final class LimitsScreen {
                   .map(prefix -> prefix.isEmpty() ? "(all keys)" : prefix)
                   .collect(Collectors.joining(", "))));
     }
-    return table.text(style);
+    return table.render(style);
   }
 
-  private static String usage(List<Row> tenants, Style style) {
+  private static String usageTable(List<Row> tenants, Style style) {
     Table table =
         new Table(
             List.of(
@@ -70,7 +70,7 @@ public final class LimitsScreen {
         .sorted(Comparator.comparingDouble(LimitsScreen::fullness).reversed())
         .forEach(tenant ->
             table.add(fullness(tenant) > NEARLY_FULL ? Tone.WARNING : Tone.PLAIN, cells(tenant)));
-    return table.fitted(style, List.of("HISTORY"));
+    return table.renderToFit(style, List.of("HISTORY"));
   }
 
   private static List<String> cells(Row tenant) {

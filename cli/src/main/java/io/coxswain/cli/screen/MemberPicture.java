@@ -19,7 +19,7 @@ final class MemberPicture {
 
   private MemberPicture() {}
 
-  static String members(ClusterReport report, Style style) {
+  static String renderMembers(ClusterReport report, Style style) {
     Table table =
         new Table(
             List.of(
@@ -28,32 +28,32 @@ final class MemberPicture {
     for (Member member : report.members()) {
       Optional<Figures> figures = Optional.ofNullable(member.figures());
       String unknown = member.silence() == null ? "-" : "?";
-      List<Problem> its =
+      List<Problem> memberProblems =
           report.problems().stream()
               .filter(problem -> List.of(problem.culprit().split(" ", -1)).contains(member.name()))
               .toList();
       table.add(
-          tone(its),
+          tone(memberProblems),
           List.of(
-              branch(report.members(), member) + member.name(),
+              treePrefix(report.members(), member) + member.name(),
               member.role(),
               Objects.requireNonNullElse(member.site(), ""),
               Objects.requireNonNullElse(member.zone(), ""),
               Objects.requireNonNullElse(member.node(), ""),
               Objects.toString(member.lagEntries(), "-"),
-              figures.map(one -> measured(one.diskSyncMillis())).orElse(unknown),
-              figures.map(one -> measured(one.pauseMillis())).orElse(unknown),
+              figures.map(one -> millisOrDash(one.diskSyncMillis())).orElse(unknown),
+              figures.map(one -> millisOrDash(one.pauseMillis())).orElse(unknown),
               figures.map(one -> Units.bytes((double) one.usedBytes())).orElse(unknown),
               figures
-                  .map(one -> Units.span(Duration.ofSeconds(one.uptimeSeconds())))
+                  .map(one -> Units.formatDuration(Duration.ofSeconds(one.uptimeSeconds())))
                   .orElse(unknown),
-              its.isEmpty()
+              memberProblems.isEmpty()
                   ? ""
-                  : its.stream()
+                  : memberProblems.stream()
                       .map(one -> one.harmful() ? one.reason() : "(%s)".formatted(one.reason()))
                       .collect(Collectors.joining(", ", "◀ ", ""))));
     }
-    return table.fitted(style, List.of("ZONE", "NODE", "DATA", "PAUSE", "SYNC"));
+    return table.renderToFit(style, List.of("ZONE", "NODE", "DATA", "PAUSE", "SYNC"));
   }
 
   private static Tone tone(List<Problem> problems) {
@@ -63,11 +63,11 @@ final class MemberPicture {
     return problems.getFirst().harmful() ? Tone.BAD : Tone.WARNING;
   }
 
-  private static String measured(double millis) {
+  private static String millisOrDash(double millis) {
     return millis == 0 ? "-" : Units.millis(millis);
   }
 
-  private static String branch(List<Member> all, Member member) {
+  private static String treePrefix(List<Member> all, Member member) {
     if (member.role().equals("leader")) {
       return "★ ";
     }
@@ -79,7 +79,7 @@ final class MemberPicture {
   }
 
   /// Renders the round-trip matrix, or an empty string if no member reports a link.
-  static String roundTrips(ClusterReport report, Style style) {
+  static String renderRoundTrips(ClusterReport report, Style style) {
     List<Member> members = report.members();
     if (members.stream().flatMap(MemberPicture::links).findAny().isEmpty()) {
       return "";
@@ -97,7 +97,7 @@ final class MemberPicture {
           Stream.concat(Stream.of(from.name()), members.stream().map(to -> cell(from, to)))
               .toList());
     }
-    return "\n" + table.text(style);
+    return "\n" + table.render(style);
   }
 
   private static Stream<Link> links(Member member) {

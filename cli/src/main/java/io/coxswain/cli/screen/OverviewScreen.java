@@ -10,7 +10,7 @@ import java.util.Locale;
 public final class OverviewScreen {
   private OverviewScreen() {}
 
-  public static String of(Overview overview, Style style) {
+  public static String render(Overview overview, Style style) {
     if (overview.clusters().isEmpty()) {
       return "No StoreClusters found.\n";
     }
@@ -28,7 +28,7 @@ public final class OverviewScreen {
             .append(style.wrapped("  ", row.message()));
       }
     }
-    return table.fitted(style, List.of("LEADER")) + messages;
+    return table.renderToFit(style, List.of("LEADER")) + messages;
   }
 
   private static Tone tone(Row row) {

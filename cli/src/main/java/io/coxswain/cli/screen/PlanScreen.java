@@ -8,7 +8,7 @@ import io.coxswain.operator.plan.Forecast;
 public final class PlanScreen {
   private PlanScreen() {}
 
-  public static String of(PlanReport report, Style style) {
+  public static String render(PlanReport report, Style style) {
     StringBuilder text = new StringBuilder();
     if (!report.changes().isEmpty()) {
       text.append(style.wrapped("", Tone.HEADING, "The file changes " + report.cluster() + ":"));
@@ -24,7 +24,7 @@ public final class PlanScreen {
                 : "The operator would:"));
     int number = 0;
     for (Forecast.Stage stage : report.stages()) {
-      text.append(stage(++number, stage, style));
+      text.append(renderStage(++number, stage, style));
     }
     if (!report.changes().isEmpty()) {
       text.append('\n')
@@ -37,7 +37,7 @@ public final class PlanScreen {
     return text.toString();
   }
 
-  private static String stage(int number, Forecast.Stage stage, Style style) {
+  private static String renderStage(int number, Forecast.Stage stage, Style style) {
     String label = "%3d. ".formatted(number);
     if (stage.kind() == Forecast.Kind.BLOCKED) {
       return style.wrapped(label, Tone.BAD, "blocked: " + stage.text());

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class SiteTable {
   private SiteTable() {}
 
-  static String of(SitesReport report, Style style) {
+  static String render(SitesReport report, Style style) {
     List<String> headings =
         new ArrayList<>(List.of("SITE", "ROLE", "MEMBERS", "WRITES/S", "IF LEADER"));
     report.sites().forEach(to -> headings.add("to " + to.name()));
@@ -31,7 +31,7 @@ final class SiteTable {
       report.sites().forEach(to -> cells.add(roundTrip(site, to)));
       table.add(Tone.PLAIN, cells);
     }
-    return "\n" + table.fitted(style, List.of("MEMBERS", "WRITES/S"));
+    return "\n" + table.renderToFit(style, List.of("MEMBERS", "WRITES/S"));
   }
 
   private static String roundTrip(Site from, Site to) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class StatusScreen {
   private static final int BAR = 10;
   private static final int FULL_PERCENT = 80;
-  private static final Duration ENDS_SOON = Duration.ofDays(7);
+  private static final Duration EXPIRES_SOON = Duration.ofDays(7);
 
   private final ClusterReport report;
   private final Style style;
@@ -31,48 +31,48 @@ public final class StatusScreen {
   private StatusScreen(ClusterReport report, Style style) {
     this.report = report;
     this.style = style;
-    verdict();
+    appendSummary();
   }
 
-  public static String status(ClusterReport report, Style style) {
+  public static String renderStatus(ClusterReport report, Style style) {
     StatusScreen screen = new StatusScreen(report, style);
     if (!report.members().isEmpty()) {
-      screen.text.append('\n').append(MemberPicture.members(report, style));
+      screen.text.append('\n').append(MemberPicture.renderMembers(report, style));
     }
-    screen.text.append(MemberPicture.roundTrips(report, style));
+    screen.text.append(MemberPicture.renderRoundTrips(report, style));
     Optional<SitesReport> sites = Optional.ofNullable(report.sites());
-    screen.text.append(sites.map(all -> SiteTable.of(all, style)).orElse("")).append('\n');
-    screen.identity();
-    sites.ifPresent(screen::sites);
-    Optional.ofNullable(report.featureLevel()).ifPresent(screen::featureLevel);
-    Optional.ofNullable(report.timing()).ifPresent(screen::timing);
-    Optional.ofNullable(report.space()).ifPresent(screen::space);
-    Optional.ofNullable(report.backup()).ifPresent(screen::backup);
-    Optional.ofNullable(report.standby()).ifPresent(screen::role);
-    report.certificates().stream().findFirst().ifPresent(screen::certificate);
-    Optional.ofNullable(report.operator()).ifPresent(screen::operator);
-    report.problems().forEach(problem -> screen.problem(problem, false));
+    screen.text.append(sites.map(all -> SiteTable.render(all, style)).orElse("")).append('\n');
+    screen.appendIdentity();
+    sites.ifPresent(screen::appendSites);
+    Optional.ofNullable(report.featureLevel()).ifPresent(screen::appendFeatureLevel);
+    Optional.ofNullable(report.timing()).ifPresent(screen::appendTiming);
+    Optional.ofNullable(report.space()).ifPresent(screen::appendSpace);
+    Optional.ofNullable(report.backup()).ifPresent(screen::appendBackup);
+    Optional.ofNullable(report.standby()).ifPresent(screen::appendRole);
+    report.certificates().stream().findFirst().ifPresent(screen::appendCertificate);
+    Optional.ofNullable(report.operator()).ifPresent(screen::appendOperator);
+    report.problems().forEach(problem -> screen.appendProblem(problem, false));
     return screen.text.toString();
   }
 
-  public static String diagnosis(ClusterReport report, Style style) {
+  public static String renderDiagnosis(ClusterReport report, Style style) {
     StatusScreen screen = new StatusScreen(report, style);
     Timing timing = report.timing();
     if (timing != null) {
       screen.text.append('\n');
-      screen.timing(timing);
+      screen.appendTiming(timing);
       if (timing.reason() != null) {
-        screen.line("Tuning basis", Tone.PLAIN, timing.reason());
+        screen.appendLine("Tuning basis", Tone.PLAIN, timing.reason());
       }
     }
-    report.problems().forEach(problem -> screen.problem(problem, true));
+    report.problems().forEach(problem -> screen.appendProblem(problem, true));
     if (report.problems().isEmpty()) {
       screen.text.append("\nNo problems found.\n");
     }
     return screen.text.toString();
   }
 
-  private void verdict() {
+  private void appendSummary() {
     String causes =
         report.problems().stream()
             .filter(Problem::harmful)
@@ -88,7 +88,7 @@ public final class StatusScreen {
     Tone tone = Boolean.TRUE.equals(report.available()) ? Tone.WARNING : Tone.BAD;
     text.append(
         report.healthy()
-            ? style.wrapped("", Tone.GOOD, report.cluster() + " is healthy" + work())
+            ? style.wrapped("", Tone.GOOD, report.cluster() + " is healthy" + activitySuffix())
             : style.wrapped(
                 "",
                 tone,
@@ -97,7 +97,7 @@ public final class StatusScreen {
 
   /// The operator's current activity, which the summary includes because it can explain a missing
   /// member.
-  private String work() {
+  private String activitySuffix() {
     return Optional.ofNullable(report.operator())
         .map(Operator::reason)
         .filter(reason -> !reason.equals("Reconciled"))
@@ -111,11 +111,11 @@ public final class StatusScreen {
         : "%s (%s)".formatted(problem.reason(), problem.culprit());
   }
 
-  private void line(String label, Tone tone, String content) {
+  private void appendLine(String label, Tone tone, String content) {
     text.append(style.wrapped("%-14s".formatted(label), tone, content));
   }
 
-  private void identity() {
+  private void appendIdentity() {
     List<String> versions =
         report.members().stream()
             .flatMap(member -> Stream.ofNullable(member.figures()))
@@ -123,7 +123,7 @@ public final class StatusScreen {
             .distinct()
             .toList();
     if (!versions.isEmpty()) {
-      line(
+      appendLine(
           "Cluster",
           Tone.PLAIN,
           "id %s, term %d, version %s"
@@ -131,20 +131,20 @@ public final class StatusScreen {
     }
   }
 
-  private void sites(SitesReport sites) {
+  private void appendSites(SitesReport sites) {
     if (sites.tolerance() != null) {
-      line("Sites", Tone.PLAIN, sites.tolerance());
+      appendLine("Sites", Tone.PLAIN, sites.tolerance());
     }
     if (sites.leaderTarget() != null) {
-      line(
+      appendLine(
           "",
           Tone.PLAIN,
           "the leader will move to %s if it stays the better site".formatted(sites.leaderTarget()));
     }
     // The owner site and the turn exist only in clusters that operators manage.
     if (report.operator() != null || sites.owner() != null) {
-      line("Owner", Tone.PLAIN, Objects.requireNonNullElse(sites.owner(), "none"));
-      line(
+      appendLine("Owner", Tone.PLAIN, Objects.requireNonNullElse(sites.owner(), "none"));
+      appendLine(
           "Turn",
           Tone.PLAIN,
           Objects.requireNonNullElse(sites.turn(), "none")
@@ -152,19 +152,19 @@ public final class StatusScreen {
     }
   }
 
-  private void featureLevel(ClusterReport.FeatureLevel level) {
+  private void appendFeatureLevel(ClusterReport.FeatureLevel level) {
     String text = String.valueOf(level.current());
     if (level.supported() > level.current()) {
       text += ", members support " + level.supported();
     }
-    line(
+    appendLine(
         "Feature level",
         Tone.PLAIN,
         level.message() == null ? text : text + ": " + level.message());
   }
 
-  private void timing(Timing timing) {
-    line(
+  private void appendTiming(Timing timing) {
+    appendLine(
         "Timing",
         Tone.PLAIN,
         "heartbeat %d ms, election %d ms, %s"
@@ -174,7 +174,7 @@ public final class StatusScreen {
                 timing.tuned() ? "tuned by the leader" : "not tuned"));
   }
 
-  private void space(Space space) {
+  private void appendSpace(Space space) {
     String used = Units.bytes((double) space.usedBytes());
     long percent = space.quotaBytes() == 0 ? 0 : 100 * space.usedBytes() / space.quotaBytes();
     int filled = Math.clamp(percent * BAR / 100, 0, BAR);
@@ -188,7 +188,7 @@ public final class StatusScreen {
                     percent,
                     used,
                     Units.bytes((double) space.quotaBytes()));
-    line(
+    appendLine(
         "Space",
         space.alarms().isEmpty() && percent < FULL_PERCENT ? Tone.PLAIN : Tone.BAD,
         "%s; %s free on the fullest disk%s"
@@ -200,9 +200,9 @@ public final class StatusScreen {
                     .collect(Collectors.joining())));
   }
 
-  private void backup(Backup backup) {
+  private void appendBackup(Backup backup) {
     if (backup.state().equals("NoBackup")) {
-      line("Backup", Tone.WARNING, "none: set spec.backup (docs/backup.md)");
+      appendLine("Backup", Tone.WARNING, "none: set spec.backup (docs/backup.md)");
       return;
     }
     String newest =
@@ -213,18 +213,18 @@ public final class StatusScreen {
                     backup.snapshots() == 1
                         ? "the only snapshot"
                         : "the newest of %d snapshots".formatted(backup.snapshots()),
-                    Units.span(backup.newestAt(), report.at()),
+                    Units.formatDuration(backup.newestAt(), report.at()),
                     backup.location());
     Tone tone = backup.state().equals("BackupCurrent") ? Tone.PLAIN : Tone.WARNING;
-    line("Backup", tone, backup.state() + ": " + newest);
+    appendLine("Backup", tone, backup.state() + ": " + newest);
   }
 
-  private void role(StandbyStatus status) {
+  private void appendRole(StandbyStatus status) {
     String lag =
         status.lagSeconds() == null
             ? "with an unknown lag"
             : "at most %d s behind its primary".formatted(status.lagSeconds());
-    line(
+    appendLine(
         "Role",
         Tone.PLAIN,
         switch (status.role()) {
@@ -235,40 +235,42 @@ public final class StatusScreen {
         });
   }
 
-  private void certificate(Certificate first) {
+  private void appendCertificate(Certificate first) {
     Duration left = Duration.between(Instant.parse(report.at()), Instant.parse(first.endsAt()));
-    line(
+    appendLine(
         "Certificates",
-        left.compareTo(ENDS_SOON) < 0 ? Tone.BAD : Tone.PLAIN,
+        left.compareTo(EXPIRES_SOON) < 0 ? Tone.BAD : Tone.PLAIN,
         "earliest expiry %s (%s)"
             .formatted(
                 left.isNegative()
-                    ? "was " + Units.span(left.negated()) + " ago"
-                    : "in " + Units.span(left),
+                    ? "was " + Units.formatDuration(left.negated()) + " ago"
+                    : "in " + Units.formatDuration(left),
                 first.where()));
   }
 
-  private void operator(Operator operator) {
+  private void appendOperator(Operator operator) {
     Tone tone = operator.reason().equals("Reconciled") ? Tone.PLAIN : Tone.WARNING;
-    line("Operator", tone, operator.reason() + ": " + operator.message());
+    appendLine("Operator", tone, operator.reason() + ": " + operator.message());
     Stream.concat(Stream.ofNullable(operator.operation()), operator.tasks().stream())
-        .forEach(more -> line("", Tone.PLAIN, more));
+        .forEach(more -> appendLine("", Tone.PLAIN, more));
   }
 
-  /// @param inFull if false, the action is omitted and a warning is shortened to one line
-  private void problem(Problem problem, boolean inFull) {
+  /// @param detailed if false, the action is omitted and a warning is shortened to one line
+  private void appendProblem(Problem problem, boolean detailed) {
     text.append('\n');
-    if (!inFull && !problem.harmful()) {
-      line("Warning", Tone.WARNING, name(problem) + ": " + problem.evidence());
+    if (!detailed && !problem.harmful()) {
+      appendLine("Warning", Tone.WARNING, name(problem) + ": " + problem.evidence());
       return;
     }
     String heading =
         name(problem)
             + (problem.harmful() ? "" : ", warning")
-            + (problem.since() == null ? "" : ", for " + Units.span(problem.since(), report.at()));
+            + (problem.since() == null
+                ? ""
+                : ", for " + Units.formatDuration(problem.since(), report.at()));
     text.append(style.wrapped("", problem.harmful() ? Tone.BAD : Tone.WARNING, heading));
     text.append(style.wrapped("  evidence: ", problem.evidence()));
-    if (inFull && !problem.done().isEmpty()) {
+    if (detailed && !problem.done().isEmpty()) {
       text.append(style.wrapped("  action:   ", problem.done()));
     }
     text.append(style.wrapped("  remedy:   ", problem.remedy()));

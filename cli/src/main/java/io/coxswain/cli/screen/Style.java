@@ -45,11 +45,11 @@ public record Style(boolean colour, boolean unicode, int columns) {
     StringBuilder lines = new StringBuilder();
     String lead = label;
     String rest = SafeText.truncate(text, Terminal.MESSAGE_CHARS_MAX).replaceAll("\\R", " ");
-    int room = columns - label.length();
+    int width = columns - label.length();
     do {
-      int end = rest.length() <= room ? rest.length() : rest.lastIndexOf(' ', room);
+      int end = rest.length() <= width ? rest.length() : rest.lastIndexOf(' ', width);
       if (end <= 0) {
-        end = rest.indexOf(' ', room) < 0 ? rest.length() : rest.indexOf(' ', room);
+        end = rest.indexOf(' ', width) < 0 ? rest.length() : rest.indexOf(' ', width);
       }
       lines.append(lead).append(paint(tone, rest.substring(0, end))).append('\n');
       rest = rest.substring(end).stripLeading();

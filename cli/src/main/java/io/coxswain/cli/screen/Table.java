@@ -30,7 +30,7 @@ final class Table {
   /// Renders the table, and hides optional columns until it fits the terminal.
   ///
   /// @param expendable the headings of the optional columns, least important first
-  String fitted(Style style, List<String> expendable) {
+  String renderToFit(Style style, List<String> expendable) {
     for (String heading : expendable) {
       if (IntStream.range(0, headings().size())
                   .map(this::width)
@@ -42,14 +42,14 @@ final class Table {
         hidden.add(heading);
       }
     }
-    return text(style);
+    return render(style);
   }
 
   private List<String> headings() {
     return rows.getFirst().cells();
   }
 
-  String text(Style style) {
+  String render(Style style) {
     int[] widths = IntStream.range(0, rows.getFirst().cells().size()).map(this::width).toArray();
     StringBuilder text = new StringBuilder();
     for (Row row : rows) {

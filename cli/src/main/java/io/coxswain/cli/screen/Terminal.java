@@ -36,16 +36,16 @@ public record Terminal(
   @SuppressWarnings("SystemConsoleNull") // System.console() can return null in Java 25
   public static Terminal ofProcess() {
     Console console = System.console();
-    boolean person = console != null && console.isTerminal();
+    boolean interactive = console != null && console.isTerminal();
     boolean colour =
-        person
+        interactive
             && Objects.requireNonNullElse(System.getenv("NO_COLOR"), "").isEmpty()
             && !"dumb".equals(System.getenv("TERM"));
     int columns = Integer.getInteger("coxswain.columns", 0);
     return new Terminal(
         new PrintWriter(System.out, true, UTF_8),
         new PrintWriter(System.err, true, UTF_8),
-        console != null && person ? new BufferedReader(console.reader()) : null,
+        console != null && interactive ? new BufferedReader(console.reader()) : null,
         new Style(
             colour,
             UTF_8.name().equals(System.getProperty("native.encoding")),
@@ -54,12 +54,12 @@ public record Terminal(
 
   /// @param screen the same report as text
   public void show(Format format, Object report, String screen) {
-    out.print(format == Format.TEXT ? screen : data(format, report));
+    out.print(format == Format.TEXT ? screen : serialize(format, report));
     out.flush();
   }
 
   /// Serializes a report as JSON or YAML, and omits null fields.
-  public static String data(Format format, Object report) {
+  public static String serialize(Format format, Object report) {
     JsonNode tree =
         JsonMapper.builder()
             .defaultPropertyInclusion(
@@ -79,12 +79,12 @@ public record Terminal(
   }
 
   /// Reports the result of an operation.
-  public void done(String message) {
+  public void printDone(String message) {
     out.println("Done: " + printable(message));
   }
 
   /// Reports why a command failed.
-  public void error(String message) {
+  public void printError(String message) {
     err.println("error: " + printable(message));
   }
 
@@ -93,33 +93,33 @@ public record Terminal(
   }
 
   /// Prints a progress message to stderr.
-  public void say(String line) {
+  public void printProgress(String line) {
     err.print(style.wrapped("", line));
     err.flush();
   }
 
   /// Prompts for confirmation, and throws unless the user types `word`.
   ///
-  /// @param loss the warning that states the operation's consequences
-  public void confirm(String loss, String word) throws IOException {
-    say(loss);
+  /// @param warning the warning that states the operation's consequences
+  public void confirm(String warning, String word) throws IOException {
+    printProgress(warning);
     if (keyboard == null) {
       throw new UserError(
           "cancelled: there is no terminal for the confirmation prompt. Add --yes to proceed.");
     }
-    if (!types(keyboard, word)) {
+    if (!promptFor(keyboard, word)) {
       throw new UserError("cancelled: nothing was changed.");
     }
   }
 
   /// Prompts for confirmation, and returns whether the user typed `word`. Returns false without a
   /// terminal.
-  public boolean asks(String loss, String word) throws IOException {
-    say(loss);
-    return keyboard != null && types(keyboard, word);
+  public boolean tryConfirm(String warning, String word) throws IOException {
+    printProgress(warning);
+    return keyboard != null && promptFor(keyboard, word);
   }
 
-  private boolean types(BufferedReader input, String word) throws IOException {
+  private boolean promptFor(BufferedReader input, String word) throws IOException {
     err.printf("Type %s to confirm: ", word);
     return word.equals(Objects.requireNonNullElse(input.readLine(), "").strip());
   }

@@ -49,7 +49,7 @@ final class TimingCharts {
   }
 
   /// Empty if no member has a history.
-  static String of(TimingReport report, Style style) {
+  static String render(TimingReport report, Style style) {
     return measurements(report)
         .flatMap(series -> series.points().stream())
         .map(Point::from)
@@ -64,26 +64,26 @@ final class TimingCharts {
 
   private String draw() {
     text.append('\n');
-    heading("TIMEOUTS, each from 0 to its maximum", FIGURES.formatted("NOW", "MAX"));
-    timeout("election", Timeouts::electionMillis);
-    timeout("heartbeat", Timeouts::heartbeatMillis);
+    appendHeading("TIMEOUTS, each from 0 to its maximum", FIGURES.formatted("NOW", "MAX"));
+    appendTimeoutChart("election", Timeouts::electionMillis);
+    appendTimeoutChart("heartbeat", Timeouts::heartbeatMillis);
     List<Series> pairs = report.roundTrips();
     List<Series> slowest =
         pairs.stream()
             .sorted(Comparator.comparingDouble(pair -> -largest(pair.points())))
             .limit(PAIRS_MAX)
             .toList();
-    group(
+    appendGroup(
         pairs.size() > PAIRS_MAX
             ? "ROUND TRIP, the slowest %d of %d pairs".formatted(PAIRS_MAX, pairs.size())
             : "ROUND TRIP",
         pairs.stream().filter(slowest::contains).toList());
-    group("LONGEST PAUSE", report.pauses());
-    group("LONGEST FSYNC", report.fsyncs());
+    appendGroup("LONGEST PAUSE", report.pauses());
+    appendGroup("LONGEST FSYNC", report.fsyncs());
     return text.repeat(' ', labelWidth).append(charts.axis()).append('\n').toString();
   }
 
-  private void timeout(String label, ToLongFunction<Timeouts> millis) {
+  private void appendTimeoutChart(String label, ToLongFunction<Timeouts> millis) {
     List<Epoch> epochs = report.epochs();
     List<Point> points = new ArrayList<>();
     for (int i = 0; i < epochs.size(); i++) {
@@ -91,36 +91,36 @@ final class TimingCharts {
       Epoch epoch = epochs.get(i);
       points.add(new Point(epoch.seenAt(), end, (double) millis.applyAsLong(epoch.timeouts())));
     }
-    row(label, points, Math.max(1, largest(points)));
+    appendRow(label, points, Math.max(1, largest(points)));
   }
 
   /// The charts of a group share their scale, so that the member that differs stands out.
-  private void group(String title, List<Series> group) {
+  private void appendGroup(String title, List<Series> group) {
     if (group.isEmpty()) {
       return;
     }
     double top =
         group.stream().mapToDouble(one -> largest(one.points())).reduce(TOP_MILLIS_MIN, Math::max);
-    heading(title + ", from 0 to " + Units.millis(top), "");
-    group.forEach(series -> row(label(series), series.points(), top));
+    appendHeading(title + ", from 0 to " + Units.millis(top), "");
+    group.forEach(series -> appendRow(label(series), series.points(), top));
   }
 
-  private void heading(String title, String figures) {
+  private void appendHeading(String title, String figures) {
     String line = padded(title, labelWidth + charts.width()) + figures;
     text.append(style.paint(Tone.HEADING, line.stripTrailing())).append('\n');
   }
 
-  private void row(String label, List<Point> points, double topMillis) {
+  private void appendRow(String label, List<Point> points, double topMillis) {
     boolean current = !points.isEmpty() && charts.isCurrent(points.getLast());
     String figures =
         FIGURES.formatted(
-            current ? figure(points.getLast().millis()) : "-",
-            points.isEmpty() ? "-" : figure(largest(points)));
+            current ? formatMillis(points.getLast().millis()) : "-",
+            points.isEmpty() ? "-" : formatMillis(largest(points)));
     String line = padded(INDENT + label, labelWidth) + charts.line(points, topMillis) + figures;
     text.append(style.paint(Tone.PLAIN, line)).append('\n');
   }
 
-  private static String figure(double millis) {
+  private static String formatMillis(double millis) {
     return millis < 99_999 ? Units.millis(millis) : Units.number(millis / 1000) + " s";
   }
 

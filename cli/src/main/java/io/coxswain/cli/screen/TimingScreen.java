@@ -22,19 +22,19 @@ public final class TimingScreen {
   }
 
   /// @param changesMax how many of the newest changes to list
-  public static String of(TimingReport report, Style style, int changesMax) {
+  public static String render(TimingReport report, Style style, int changesMax) {
     TimingScreen screen = new TimingScreen(report, style);
-    screen.summary();
-    screen.text.append(TimingCharts.of(report, style)).append('\n');
-    screen.changes(changesMax);
+    screen.appendSummary();
+    screen.text.append(TimingCharts.render(report, style)).append('\n');
+    screen.appendChanges(changesMax);
     if (!report.missing().isEmpty()) {
       screen.text.append('\n');
-      report.missing().forEach(gap -> screen.line("Incomplete", Tone.WARNING, gap));
+      report.missing().forEach(gap -> screen.appendLine("Incomplete", Tone.WARNING, gap));
     }
     return screen.text.toString();
   }
 
-  private void summary() {
+  private void appendSummary() {
     text.append(
         style.wrapped(
             "",
@@ -42,12 +42,12 @@ public final class TimingScreen {
             "%s: %s, %s"
                 .formatted(
                     report.cluster(),
-                    words(report.current()),
+                    describe(report.current()),
                     report.tuned() ? "tuned by the leader" : "not tuned")));
-    line("etcd flags", Tone.PLAIN, report.current().etcdFlags());
+    appendLine("etcd flags", Tone.PLAIN, report.current().etcdFlags());
     String reason = report.reason();
     if (reason != null && !reason.equals(report.epochs().getLast().reason())) {
-      line("Tuning basis", Tone.PLAIN, reason);
+      appendLine("Tuning basis", Tone.PLAIN, reason);
     }
     Target target = report.target();
     if (target == null) {
@@ -56,28 +56,28 @@ public final class TimingScreen {
     String when =
         target.expectedAt() == null
             ? ""
-            : ", expected in " + Units.span(report.at(), target.expectedAt());
-    line(
+            : ", expected in " + Units.formatDuration(report.at(), target.expectedAt());
+    appendLine(
         report.tuned() ? "Target" : "Recommended",
         Tone.PLAIN,
-        report.tuned() ? words(target.timeouts()) + when : target.timeouts().etcdFlags());
-    line("", Tone.PLAIN, target.reason());
+        report.tuned() ? describe(target.timeouts()) + when : target.timeouts().etcdFlags());
+    appendLine("", Tone.PLAIN, target.reason());
   }
 
-  private void changes(int changesMax) {
+  private void appendChanges(int changesMax) {
     List<Epoch> epochs = report.epochs();
     int first = Math.max(0, epochs.size() - changesMax);
     text.append(style.wrapped("", Tone.HEADING, "CHANGES, as heartbeat/election in ms"));
     if (first > 0) {
-      line("earlier", Tone.PLAIN, "Run without --watch to list all changes.");
+      appendLine("earlier", Tone.PLAIN, "Run without --watch to list all changes.");
     }
     for (int i = first; i < epochs.size(); i++) {
       Epoch epoch = epochs.get(i);
-      String before = i == 0 ? "" : pair(epochs.get(i - 1).timeouts()) + " to ";
-      line(
-          i == 0 ? "earlier" : Units.span(epoch.seenAt(), report.at()) + " ago",
+      String before = i == 0 ? "" : formatPair(epochs.get(i - 1).timeouts()) + " to ";
+      appendLine(
+          i == 0 ? "earlier" : Units.formatDuration(epoch.seenAt(), report.at()) + " ago",
           Tone.PLAIN,
-          before + pair(epoch.timeouts()) + ": " + reason(epoch));
+          before + formatPair(epoch.timeouts()) + ": " + reason(epoch));
     }
   }
 
@@ -90,16 +90,16 @@ public final class TimingScreen {
         : "no reason is recorded, as for a change through spec.timing or Admin.SetTiming";
   }
 
-  private void line(String label, Tone tone, String content) {
+  private void appendLine(String label, Tone tone, String content) {
     text.append(style.wrapped("%-14s".formatted(label), tone, content));
   }
 
-  private static String words(Timeouts timeouts) {
+  private static String describe(Timeouts timeouts) {
     return "heartbeat %d ms, election %d ms"
         .formatted(timeouts.heartbeatMillis(), timeouts.electionMillis());
   }
 
-  private static String pair(Timeouts timeouts) {
+  private static String formatPair(Timeouts timeouts) {
     return timeouts.heartbeatMillis() + "/" + timeouts.electionMillis();
   }
 }

@@ -11,32 +11,32 @@ import java.util.stream.Collectors;
 public final class TopScreen {
   private TopScreen() {}
 
-  public static String of(UsageReport report, Style style) {
+  public static String render(UsageReport report, Style style) {
     String traffic =
         report.clients().isEmpty()
             ? "No requests or watchers were seen during the sample.\n"
-            : loads("BUSIEST PREFIXES", report.prefixes(), style)
+            : loadTable("BUSIEST PREFIXES", report.prefixes(), style)
                 + "\n"
-                + loads("BUSIEST CLIENTS", report.clients(), style);
+                + loadTable("BUSIEST CLIENTS", report.clients(), style);
     String sizes =
         report.keys() == 0
             ? "There are no keys.\n"
             : "%s\n%s\n%d keys use %s, excluding history.\n"
                 .formatted(
-                    sizes("LARGEST PREFIXES", report.largestPrefixes(), true, style),
-                    sizes("LARGEST KEYS", report.largestKeys(), false, style),
+                    sizeTable("LARGEST PREFIXES", report.largestPrefixes(), true, style),
+                    sizeTable("LARGEST KEYS", report.largestKeys(), false, style),
                     report.keys(),
                     Units.bytes((double) report.bytes()));
     return traffic
         + "\n"
         + sizes
-        + LimitsScreen.section(report.limits(), style)
+        + LimitsScreen.renderSection(report.limits(), style)
         + report.missing().stream()
             .map(member -> style.wrapped("Not sampled: ", Tone.WARNING, member))
             .collect(Collectors.joining());
   }
 
-  private static String loads(String heading, List<Load> loads, Style style) {
+  private static String loadTable(String heading, List<Load> loads, Style style) {
     Table table =
         new Table(List.of(heading, "READS/S", "WRITES/S", "OTHER/S", "IN/S", "OUT/S", "WATCHERS"));
     for (Load load : loads) {
@@ -52,10 +52,11 @@ public final class TopScreen {
               load.watchers()
                   + (load.watchersBehind() == 0 ? "" : ", " + load.watchersBehind() + " behind")));
     }
-    return table.text(style);
+    return table.render(style);
   }
 
-  private static String sizes(String heading, List<Size> sizes, boolean counted, Style style) {
+  private static String sizeTable(
+      String heading, List<Size> sizes, boolean showKeyCount, Style style) {
     Table table = new Table(List.of(heading, "SIZE", "KEYS"));
     for (Size size : sizes) {
       table.add(
@@ -63,8 +64,8 @@ public final class TopScreen {
           List.of(
               size.name(),
               Units.bytes((double) size.bytes()),
-              counted ? String.valueOf(size.keys()) : ""));
+              showKeyCount ? String.valueOf(size.keys()) : ""));
     }
-    return table.text(style);
+    return table.render(style);
   }
 }

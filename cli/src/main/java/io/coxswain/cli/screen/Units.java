@@ -23,7 +23,7 @@ public final class Units {
   }
 
   /// Formats a duration like kubectl's ages: `45s`, `12m`, `30h`, `9d`.
-  static String span(Duration duration) {
+  static String formatDuration(Duration duration) {
     long seconds = Math.max(0, duration.toSeconds());
     if (seconds < 120) {
       return seconds + "s";
@@ -35,7 +35,7 @@ public final class Units {
   }
 
   /// Formats the duration between two RFC 3339 times.
-  static String span(String from, String to) {
-    return span(Duration.between(Instant.parse(from), Instant.parse(to)));
+  static String formatDuration(String from, String to) {
+    return formatDuration(Duration.between(Instant.parse(from), Instant.parse(to)));
   }
 }

@@ -26,7 +26,7 @@ class MembersTest {
   private final Queue<Status> errors = new ConcurrentLinkedQueue<>();
 
   private final int port = FreePorts.one();
-  private final Members members = new Members(ClientCredentials.in(null), null);
+  private final Members members = new Members(ClientCredentials.fromDirectory(null), null);
   private final Server server;
 
   MembersTest() throws IOException {
@@ -59,16 +59,16 @@ class MembersTest {
   @Test
   void onlyTheFirstRequestIsRepeatedAfterATimeout() {
     errors.add(Status.DEADLINE_EXCEEDED);
-    assertThat(describe().answer()).isPresent();
+    assertThat(describe().response()).isPresent();
 
     errors.add(Status.DEADLINE_EXCEEDED);
-    assertThat(describe().silence()).isEqualTo("the request timed out");
+    assertThat(describe().failure()).isEqualTo("the request timed out");
   }
 
   @Test
   void aRejectedRequestIsNotRepeated() {
     errors.add(Status.PERMISSION_DENIED);
-    assertThat(describe().answer()).isEmpty();
+    assertThat(describe().response()).isEmpty();
   }
 
   private Reply<DescribeResponse> describe() {

@@ -40,10 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectionIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String SERVER_NAME = SharedMembers.NAMES.clientHost();
-  private static final ClientCredentials NONE = ClientCredentials.in(null);
+  private static final ClientCredentials NONE = ClientCredentials.fromDirectory(null);
 
   private final KeyedCertificate otherCa =
-      Issuer.authority("CN=other", Instant.now().minusSeconds(60), Instant.now().plusSeconds(3600));
+      Issuer.createCa("CN=other", Instant.now().minusSeconds(60), Instant.now().plusSeconds(3600));
   private final SharedMembers members;
   private final List<URI> urls;
   private final List<URI> tlsUrls;
@@ -143,7 +143,7 @@ class ConnectionIT {
   @Test
   void theServerCertificateMustHaveTheExpectedNameAndCa(@TempDir Path secret) throws IOException {
     members.writeCertificateOf("app", secret);
-    ClientCredentials credentials = ClientCredentials.in(secret);
+    ClientCredentials credentials = ClientCredentials.fromDirectory(secret);
     try (Connection named = connection(tlsUrls, credentials, SERVER_NAME);
         Connection byAddress = connection(tlsUrls, credentials, null);
         Connection misnamed = connection(tlsUrls, credentials, "other.invalid");
@@ -166,7 +166,8 @@ class ConnectionIT {
     members.writeCertificateOf("app", secret);
     Files.writeString(secret.resolve("tls.crt"), otherCa.certificatePem());
     Files.writeString(secret.resolve("tls.key"), otherCa.keyPem());
-    try (Connection connection = connection(tlsUrls, ClientCredentials.in(secret), SERVER_NAME)) {
+    try (Connection connection =
+        connection(tlsUrls, ClientCredentials.fromDirectory(secret), SERVER_NAME)) {
       assertThatIOException().isThrownBy(() -> connection.call(ConnectionIT::nameOf));
       members.writeCertificateOf("app", secret);
       assertThat(connection.call(ConnectionIT::nameOf)).isEqualTo("config-1");
@@ -178,7 +179,7 @@ class ConnectionIT {
     Files.writeString(secret.resolve("username"), "root\n");
     Files.writeString(secret.resolve("password"), "first\n");
     List<URI> one = List.of(urls.getFirst());
-    try (Connection root = connection(one, ClientCredentials.in(secret), null);
+    try (Connection root = connection(one, ClientCredentials.fromDirectory(secret), null);
         Connection anonymous = connection(one, NONE, null)) {
       assertThat(root.call(ConnectionIT::put))
           .as("a login while authentication is off")

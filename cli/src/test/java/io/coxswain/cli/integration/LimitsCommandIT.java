@@ -126,18 +126,18 @@ class LimitsCommandIT {
     Endpoint member = new Endpoint("127.0.0.1", first.clientPort());
     try (StoreAdmin operator = new GrpcStoreAdmin(MemberDeadlines.PORT_FORWARD);
         MockStoreCluster cluster = new MockStoreCluster(members)) {
-      assertThat(operator.change(member, new TenantChange.Put(tenant)).silence()).isEmpty();
-      assertThat(operator.tenants(member).answer().orElseThrow()).containsExactly(tenant);
-      assertThat(operator.describe(member).answer().map(MemberReport::hasTenants)).contains(true);
+      assertThat(operator.change(member, new TenantChange.Put(tenant)).failureReason()).isEmpty();
+      assertThat(operator.listTenants(member).response().orElseThrow()).containsExactly(tenant);
+      assertThat(operator.describe(member).response().map(MemberReport::hasTenants)).contains(true);
 
       Cli plugin = Cli.plugin(cluster.api.kubeconfig(directory, "shop"));
       assertThat(plugin.run("limits").ok()).contains(tenant.name(), "(all keys), é/");
       assertThat(plugin.run("limits", "--remove", tenant.name()).error()).contains("spec.auth");
       assertThat(plugin.run("limits", "--set=a", "--prefix=a/").error()).contains("spec.auth");
 
-      assertThat(operator.change(member, new TenantChange.Delete(tenant.name())).silence())
+      assertThat(operator.change(member, new TenantChange.Delete(tenant.name())).failureReason())
           .isEmpty();
-      assertThat(operator.tenants(member).answer().orElseThrow()).isEmpty();
+      assertThat(operator.listTenants(member).response().orElseThrow()).isEmpty();
     }
   }
 }

@@ -51,7 +51,7 @@ final class SharedMembers implements AutoCloseable {
 
   private final Instant start = Instant.now().minus(Duration.ofHours(1));
   private final Instant expiry = start.plus(Duration.ofDays(30));
-  private final KeyedCertificate ca = Issuer.authority("CN=test", start, expiry);
+  private final KeyedCertificate ca = Issuer.createCa("CN=test", start, expiry);
   private final Map<String, Integer> tlsPorts = new HashMap<>();
   private final Path directory;
   private final ProcessCluster cluster;

@@ -27,7 +27,7 @@ import javax.net.ssl.TrustManager;
 /// An API server on loopback with TLS and no objects, which records who calls it.
 final class TlsApiServer implements AutoCloseable {
   private final Instant from = Instant.now().minusSeconds(60);
-  final KeyedCertificate ca = Issuer.authority("CN=ca", from, from.plusSeconds(3600));
+  final KeyedCertificate ca = Issuer.createCa("CN=ca", from, from.plusSeconds(3600));
 
   /// The token or else the certificate of each request.
   final List<String> callers = new CopyOnWriteArrayList<>();

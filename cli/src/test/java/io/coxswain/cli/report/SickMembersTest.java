@@ -51,7 +51,7 @@ class SickMembersTest {
   private Reply<DescribeResponse> reply(DescribeResponse.Builder member) {
     String name = member.getIdentity().getName();
     return silent.contains(name)
-        ? Reply.silent(name, "the request timed out")
+        ? Reply.failed(name, "the request timed out")
         : new Reply<>(name, Optional.of(member.build()), "", Optional.empty());
   }
 
@@ -65,7 +65,7 @@ class SickMembersTest {
             Optional.empty(),
             List.of(),
             Map.of(),
-            OlderMembers.stalls(unchanged, () -> Optional.of(unchanged))));
+            OlderMembers.detectStalls(unchanged, () -> Optional.of(unchanged))));
   }
 
   private void assertProblems(String... expected) {
@@ -166,7 +166,8 @@ class SickMembersTest {
     DescribeResponse first = members.getFirst().build();
     leader.setCommitIndex(10).getProgressBuilder(1).setMatchIndex(6);
 
-    assertThat(OlderMembers.stalls(first, () -> Optional.of(members.getFirst().build()))).isEmpty();
+    assertThat(OlderMembers.detectStalls(first, () -> Optional.of(members.getFirst().build())))
+        .isEmpty();
   }
 
   @Test

@@ -22,7 +22,7 @@ final class PlayedMembers {
     return IntStream.range(0, 3)
         .mapToObj(ordinal ->
             silent.contains(ordinal)
-                ? Reply.<DescribeResponse>silent("config-" + ordinal, "the request timed out")
+                ? Reply.<DescribeResponse>failed("config-" + ordinal, "the request timed out")
                 : new Reply<>("config-" + ordinal, Optional.of(of(ordinal)), "", Optional.empty()))
         .toList();
   }

@@ -82,7 +82,7 @@ class StatusScreenTest {
   void theCulpritIsInTheFirstLineAndInThePicture() {
     members.findings.add(slowDisk("syncs take 840 ms"));
 
-    assertThat(StatusScreen.status(report(members.replies()), Style.PLAIN))
+    assertThat(StatusScreen.renderStatus(report(members.replies()), Style.PLAIN))
         .isEqualTo(
             """
             shop/config is available but has problems: SlowDisk (config-2)
@@ -119,7 +119,7 @@ class StatusScreenTest {
             + "  version: {target: 0.3.0, image: 'store:0.3.0', featureLevel: {current: 1,"
             + " supported: 2, message: raised tomorrow}}\n";
 
-    assertThat(StatusScreen.status(report(members.replies(), soaking), Style.PLAIN))
+    assertThat(StatusScreen.renderStatus(report(members.replies(), soaking), Style.PLAIN))
         .startsWith("shop/config is healthy")
         .contains("Feature level 1, members support 2: raised tomorrow\n");
 
@@ -141,7 +141,7 @@ class StatusScreenTest {
     ClusterReport report = report(members.replies());
 
     assertThat(report.available()).isFalse();
-    assertThat(StatusScreen.diagnosis(report, Style.PLAIN))
+    assertThat(StatusScreen.renderDiagnosis(report, Style.PLAIN))
         .startsWith("shop/config IS UNAVAILABLE")
         .contains("1 of 3 voters respond", "no space left", "docs/runbooks/quorum-lost.md");
   }
@@ -153,7 +153,7 @@ class StatusScreenTest {
         RESOURCE.replace("\"True\", reason: QuorumHealthy", "\"False\", reason: QuorumLost")
             + "  - {type: Degraded, status: Unknown, reason: NoLeader, message: unknown}\n";
 
-    assertThat(StatusScreen.status(report(members.replies(), lost), Style.PLAIN))
+    assertThat(StatusScreen.renderStatus(report(members.replies(), lost), Style.PLAIN))
         .startsWith("shop/config IS UNAVAILABLE: QuorumLost")
         .containsIgnoringWhitespaces("kubectl coxswain recover config -n shop")
         .doesNotContain("replace", "election.");
@@ -168,12 +168,12 @@ class StatusScreenTest {
                 .replace("\"False\", reason: Reconciled", "\"True\", reason: RollingOut")
             + "  - {type: Degraded, status: \"False\", reason: MembersStarting, message: wait}\n";
     members.silent.add(0);
-    assertThat(StatusScreen.status(report(members.replies(), restarting), Style.PLAIN))
+    assertThat(StatusScreen.renderStatus(report(members.replies(), restarting), Style.PLAIN))
         .startsWith("shop/config is healthy (RollingOut)\n")
         .doesNotContain("MemberSilent");
 
     members.silent.set(0, 2);
-    assertThat(StatusScreen.status(report(members.replies(), restarting), Style.PLAIN))
+    assertThat(StatusScreen.renderStatus(report(members.replies(), restarting), Style.PLAIN))
         .startsWith("shop/config is available but has problems: MemberSilent (config-2)\n");
   }
 
@@ -199,7 +199,8 @@ class StatusScreenTest {
   @Test
   void aNarrowTerminalGetsFewerColumns() {
     members.findings.add(slowDisk("syncs take 840 ms"));
-    String screen = StatusScreen.status(report(members.replies()), new Style(false, true, 60));
+    String screen =
+        StatusScreen.renderStatus(report(members.replies()), new Style(false, true, 60));
 
     assertThat(screen.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(60));
     assertThat(screen).contains("SYNC", "◀ SlowDisk").doesNotContain("ZONE");
@@ -223,8 +224,8 @@ class StatusScreenTest {
     members.findings.add(slowDisk("\033[2J"));
     ClusterReport report = report(members.replies());
 
-    assertThat(StatusScreen.status(report, Style.PLAIN)).doesNotContain("\033");
-    assertThat(StatusScreen.status(report, new Style(true, true, 80)))
+    assertThat(StatusScreen.renderStatus(report, Style.PLAIN)).doesNotContain("\033");
+    assertThat(StatusScreen.renderStatus(report, new Style(true, true, 80)))
         .contains("\033[1;31m")
         .doesNotContain("\033[2J");
   }

@@ -21,12 +21,12 @@ class TerminalTest {
     String name = NAME + "x".repeat(100_000);
     Table table = new Table(List.of("NAME"));
 
-    terminal.done(name);
-    terminal.error(name);
-    terminal.say(name);
+    terminal.printDone(name);
+    terminal.printError(name);
+    terminal.printProgress(name);
     table.add(Style.Tone.PLAIN, List.of(name));
 
-    assertThat(text + table.text(Style.PLAIN))
+    assertThat(text + table.render(Style.PLAIN))
         .contains("Done: ann", "error: ann")
         .doesNotContain("\033", "\233", RIGHT_TO_LEFT)
         .hasSizeLessThan(30_000);
@@ -34,10 +34,11 @@ class TerminalTest {
 
   @Test
   void jsonAndYamlEscapeControlCharacters() throws IOException {
-    String json = Terminal.data(Terminal.Format.JSON, List.of(NAME));
+    String json = Terminal.serialize(Terminal.Format.JSON, List.of(NAME));
 
     assertThat(json).doesNotContain("\033", "\233", RIGHT_TO_LEFT);
     assertThat(new JsonMapper().readTree(json).get(0).asText()).isEqualTo(NAME);
-    assertThat(Terminal.data(Terminal.Format.YAML, List.of(NAME))).doesNotContain("\033", "\233");
+    assertThat(Terminal.serialize(Terminal.Format.YAML, List.of(NAME)))
+        .doesNotContain("\033", "\233");
   }
 }

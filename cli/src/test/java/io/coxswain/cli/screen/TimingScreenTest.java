@@ -104,7 +104,7 @@ class TimingScreenTest {
   }
 
   private String screen(Style style) {
-    return TimingScreen.of(report(), style, Integer.MAX_VALUE);
+    return TimingScreen.render(report(), style, Integer.MAX_VALUE);
   }
 
   @Test
@@ -200,9 +200,9 @@ class TimingScreenTest {
   @Test
   void aSilentMemberIsNamedAndSilenceOfAllIsAnError() {
     List<Reply<MemberHistory>> replies = replies();
-    replies.set(2, Reply.silent("config-2", "the request timed out"));
+    replies.set(2, Reply.failed("config-2", "the request timed out"));
 
-    assertThat(TimingScreen.of(TimingReports.of("shop/config", replies), NARROW, 3))
+    assertThat(TimingScreen.render(TimingReports.of("shop/config", replies), NARROW, 3))
         .contains("config-1 - config-2", "config-2: the request timed out");
     assertThatThrownBy(() -> TimingReports.of("shop/config", replies.subList(2, 3)))
         .hasMessage("no member of shop/config responds.\n  config-2: the request timed out");
@@ -239,7 +239,7 @@ class TimingScreenTest {
 
   @Test
   void watchingListsOnlyTheNewestChanges() {
-    assertThat(TimingScreen.of(report(), NARROW, 1))
+    assertThat(TimingScreen.render(report(), NARROW, 1))
         .contains("Run without --watch", "100/1000 to 200/2000")
         .doesNotContain("bootstrap");
   }

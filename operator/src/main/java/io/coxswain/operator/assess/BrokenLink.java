@@ -20,7 +20,7 @@ public record BrokenLink(MemberId from, MemberId to) {
         .toList();
   }
 
-  boolean joins(MemberId one, MemberId other) {
+  boolean connects(MemberId one, MemberId other) {
     return (from.equals(one) && to.equals(other)) || (from.equals(other) && to.equals(one));
   }
 

@@ -54,13 +54,13 @@ public final class ConnectedQuorum {
     return listed.stream()
         .filter(member -> member.canLead() && staying.contains(member.memberId()))
         .anyMatch(leader ->
-            QuorumMath.canCommit(health.voterCount(), reached(leader.memberId(), staying)));
+            QuorumMath.canCommit(health.voterCount(), reachableCount(leader.memberId(), staying)));
   }
 
-  private int reached(MemberId leader, Set<MemberId> voters) {
+  private int reachableCount(MemberId leader, Set<MemberId> voters) {
     return (int)
         voters.stream()
-            .filter(voter -> broken.stream().noneMatch(link -> link.joins(leader, voter)))
+            .filter(voter -> broken.stream().noneMatch(link -> link.connects(leader, voter)))
             .count();
   }
 }

@@ -10,12 +10,12 @@ public final class Durations {
   private Durations() {}
 
   /// @param text the value from the spec; null or empty if it is not set
-  /// @param standard the result if it is not set
-  public static Duration of(@Nullable String text, Duration standard) {
+  /// @param defaultValue the result if it is not set
+  public static Duration of(@Nullable String text, Duration defaultValue) {
     return Optional.ofNullable(text)
         .filter(given -> !given.isEmpty())
         .map(Durations::parse)
-        .orElse(standard);
+        .orElse(defaultValue);
   }
 
   /// The format is ISO 8601 without the `PT` prefix.

@@ -19,7 +19,7 @@ public final class Encryption {
   private Encryption() {}
 
   /// The transport that the spec asks for.
-  public static Transport asked(ClusterView view) {
+  public static Transport requested(ClusterView view) {
     return Optional.ofNullable(view.spec().tls())
         .map(tls -> tls.plaintextAllowed() ? Transport.BOTH : Transport.TLS)
         .orElse(Transport.PLAINTEXT);
@@ -32,29 +32,31 @@ public final class Encryption {
 
   /// The transport for the next pod.
   public static Transport wanted(ClusterView view) {
-    Transport asked = asked(view);
-    if (Sites.areSeveral(view)) {
-      return asked;
+    Transport requested = requested(view);
+    if (Sites.isMultiSite(view)) {
+      return requested;
     }
     if (!view.hasFormed()) {
       // The initial members' peer URLs are fixed until bootstrap completes.
-      return founders(view) == asked.takesTls() ? asked : Transport.BOTH;
+      return initialMembersUseTls(view) == requested.acceptsTls() ? requested : Transport.BOTH;
     }
-    if (asked.takesTls() && !view.secrets().keySet().containsAll(view.names().secrets())) {
+    if (requested.acceptsTls() && !view.secrets().keySet().containsAll(view.names().secrets())) {
       // Keep the current transport until the certificates are issued.
-      return template(view).orElse(asked);
+      return template(view).orElse(requested);
     }
-    if (asked == Transport.BOTH || (asked == Transport.PLAINTEXT && !hasTls(view))) {
-      return asked;
+    if (requested == Transport.BOTH || (requested == Transport.PLAINTEXT && !hasTls(view))) {
+      return requested;
     }
     return view.membership()
-        .map(list -> all(list, asked == Transport.TLS) ? asked : Transport.BOTH)
+        .map(
+            list -> allPeerUrlsMatch(list, requested == Transport.TLS) ? requested : Transport.BOTH)
         .or(() -> template(view))
         // Members that accepted plaintext may have either http or https peer URLs.
         .orElseGet(() ->
-            asked == Transport.TLS && recorded(view).filter(Transport::takesPlaintext).isPresent()
+            requested == Transport.TLS
+                    && recorded(view).filter(Transport::acceptsPlaintext).isPresent()
                 ? Transport.BOTH
-                : asked);
+                : requested);
   }
 
   /// The members' transport when they last ran; empty if no PVC says. The lowest ordinal decides, because a higher one may be
@@ -72,14 +74,14 @@ public final class Encryption {
     return Stream.concat(
             template(view).stream(),
             view.pods().values().stream().map(pod -> pod.template().transport()))
-        .anyMatch(Transport::takesTls);
+        .anyMatch(Transport::acceptsTls);
   }
 
-  private static boolean founders(ClusterView view) {
-    return view.genesis().map(GenesisView::tls).orElseGet(() -> asked(view).takesTls());
+  private static boolean initialMembersUseTls(ClusterView view) {
+    return view.genesis().map(GenesisView::tls).orElseGet(() -> requested(view).acceptsTls());
   }
 
-  private static boolean all(MemberReport.Membership list, boolean tls) {
+  private static boolean allPeerUrlsMatch(MemberReport.Membership list, boolean tls) {
     return list.members().stream()
         .flatMap(member -> member.peerUrls().stream())
         .allMatch(url -> isTls(url) == tls);
@@ -89,7 +91,7 @@ public final class Encryption {
   public static String peerUrl(ClusterView view, String pod) {
     // The first site uses in-cluster URLs until its `spec.site.peerURL` is verified to work.
     if (view.spec().joinsSites() || SiteOwner.name(view).isPresent()) {
-      return siteUrl(view, pod).orElseGet(() -> SiteUrls.wanted(view, pod));
+      return siteUrl(view, pod).orElseGet(() -> SiteUrls.desiredUrl(view, pod));
     }
     return Optional.ofNullable(view.membersByPod().get(pod))
         .flatMap(member ->
@@ -98,7 +100,12 @@ public final class Encryption {
                 .findFirst())
         .or(() -> siteUrl(view, pod))
         .orElseGet(() ->
-            view.names().peerUrl(pod, view.bootstrapped() ? newcomer(view, pod) : founders(view)));
+            view.names()
+                .peerUrl(
+                    pod,
+                    view.bootstrapped()
+                        ? newMemberUsesTls(view, pod)
+                        : initialMembersUseTls(view)));
   }
 
   private static Optional<String> siteUrl(ClusterView view, String pod) {
@@ -110,7 +117,7 @@ public final class Encryption {
 
   /// Whether a joining member gets an https peer URL. It does if the pod template accepts only TLS,
   /// or if the spec enables TLS and all member pods accept it.
-  private static boolean newcomer(ClusterView view, String pod) {
+  private static boolean newMemberUsesTls(ClusterView view, String pod) {
     return switch (template(view).orElseGet(() -> wanted(view))) {
       case PLAINTEXT -> false;
       case TLS -> true;
@@ -118,7 +125,7 @@ public final class Encryption {
           view.spec().tls() != null
               && Stream.concat(view.membersByPod().keySet().stream(), Stream.of(pod))
                   .flatMap(name -> Optional.ofNullable(view.pods().get(name)).stream())
-                  .allMatch(found -> found.template().transport().takesTls());
+                  .allMatch(found -> found.template().transport().acceptsTls());
     };
   }
 

@@ -34,7 +34,7 @@ public final class Expansions {
   /// The pod that must be recreated for the file system to grow. Only the pod that ran at the time of the request qualifies, so each
   /// expansion restarts a member at most once.
   public static Optional<PodView> podToRestart(ClusterView view, VolumeView volume) {
-    return podOfTheRequest(view, volume)
+    return podAtRequestTime(view, volume)
         .filter(_ ->
             isPending(view, volume)
                 && hasPassed(view, volume.expansion().fileSystemPendingSince(), ONLINE_MAX));
@@ -62,10 +62,10 @@ public final class Expansions {
   /// A restart may wait for a maintenance window, and the next pod needs time to mount the volume.
   private static boolean awaitsRestart(ClusterView view, VolumeView volume) {
     return volume.expansion().fileSystemPendingSince().isPresent()
-        && (podOfTheRequest(view, volume).isPresent() || !view.isReady(volume.pod()));
+        && (podAtRequestTime(view, volume).isPresent() || !view.isReady(volume.pod()));
   }
 
-  private static Optional<PodView> podOfTheRequest(ClusterView view, VolumeView volume) {
+  private static Optional<PodView> podAtRequestTime(ClusterView view, VolumeView volume) {
     return Optional.ofNullable(view.pods().get(volume.pod()))
         .filter(
             pod -> !pod.deleting() && volume.expansion().podUid().equals(Optional.of(pod.uid())));

@@ -67,12 +67,12 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     return new Health(voters, staying);
   }
 
-  /// The best target for a leader transfer among the healthy voters that match `fits`. It is the
+  /// The best target for a leader transfer among the healthy voters that match `eligible`. It is the
   /// first by `preference`, with ties broken by the highest match index.
-  public Optional<MemberId> furthest(
-      LeaderView leader, Predicate<MemberId> fits, Comparator<MemberId> preference) {
+  public Optional<MemberId> bestSuccessor(
+      LeaderView leader, Predicate<MemberId> eligible, Comparator<MemberId> preference) {
     return leader.report().raft().progress().stream()
-        .filter(peer -> healthy.contains(peer.memberId()) && fits.test(peer.memberId()))
+        .filter(peer -> healthy.contains(peer.memberId()) && eligible.test(peer.memberId()))
         .min(
             Comparator.comparing(MemberReport.Progress::memberId, preference)
                 .thenComparing(
@@ -96,7 +96,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
             .count();
   }
 
-  public boolean complete() {
+  public boolean allVotersHealthy() {
     return voters.equals(healthy);
   }
 
@@ -104,10 +104,10 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
   public List<String> unhealthyPods(ClusterView view) {
     Stream<String> pods =
         view.membersByPod().entrySet().stream()
-            .filter(entry -> ill(entry.getValue()))
+            .filter(entry -> isUnhealthyVoter(entry.getValue()))
             .map(Map.Entry::getKey);
     Stream<String> elsewhere =
-        view.membersElsewhere().stream().filter(this::ill).map(Health::describe);
+        view.membersElsewhere().stream().filter(this::isUnhealthyVoter).map(Health::describe);
     return Stream.concat(pods, elsewhere).toList();
   }
 
@@ -120,7 +120,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
         .formatted(elsewhere.memberId(), String.join(", ", elsewhere.peerUrls()));
   }
 
-  private boolean ill(MemberReport.Listed member) {
+  private boolean isUnhealthyVoter(MemberReport.Listed member) {
     return voters.contains(member.memberId()) && !healthy.contains(member.memberId());
   }
 }

@@ -15,21 +15,23 @@ public final class LastKnownList {
   private LastKnownList() {}
 
   /// The pods of all members that had an ID; empty if none is known.
-  public static List<String> names(ClusterView view) {
+  public static List<String> podNames(ClusterView view) {
     List<String> listed =
         Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
             .filter(member -> member.memberId() != null)
             .map(MemberStatus::name)
             .toList();
     // Skip the PVCs if the status lists the sites' members: this site may really have none.
-    return listed.isEmpty() && SiteUrls.remembered(view).isEmpty() ? withVolumes(view) : listed;
+    return listed.isEmpty() && SiteUrls.recordedMembers(view).isEmpty()
+        ? fromVolumes(view)
+        : listed;
   }
 
   /// Whether a pod has a member, by the current member list if there is one.
   public static boolean hasMember(ClusterView view, String pod) {
     return view.membership().isPresent()
         ? view.membersByPod().containsKey(pod)
-        : names(view).contains(pod);
+        : podNames(view).contains(pod);
   }
 
   /// The ID of a pod's member when the operator last saw the member list; 0 if it is unknown.
@@ -52,7 +54,7 @@ public final class LastKnownList {
 
   /// A member ID on any PVC proves that a cluster existed. All PVCs with data then count, because
   /// some may not be annotated yet, and an extra pod is harmless.
-  private static List<String> withVolumes(ClusterView view) {
+  private static List<String> fromVolumes(ClusterView view) {
     List<VolumeView> ours =
         view.volumes().values().stream()
             .filter(volume -> view.owns(volume) && volume.mayHoldData())
@@ -63,7 +65,7 @@ public final class LastKnownList {
   }
 
   /// The highest ordinal of the last known members plus one; 0 if none is known.
-  public static int pods(ClusterView view) {
-    return view.names().podsWith(names(view));
+  public static int replicasNeeded(ClusterView view) {
+    return view.names().replicasToInclude(podNames(view));
   }
 }

@@ -17,28 +17,28 @@ public final class LostData {
   private static final Pattern CODE =
       Pattern.compile("\\[(DATA_MISSING|DATA_REVERTED|LOG_DAMAGED|STATE_DAMAGED)]");
 
-  private static final String NOTHING_THERE = "DATA_MISSING";
+  private static final String DATA_MISSING = "DATA_MISSING";
 
   private LostData() {}
 
   /// The cause of a member's data loss.
   ///
   /// @param code the code for `status.lastReplacement`
-  /// @param words a phrase that follows the member's name in messages
-  public record Loss(String code, String words) {}
+  /// @param description a phrase that follows the member's name in messages
+  public record Loss(String code, String description) {}
 
   /// The proven data loss of a pod's member, if any.
   public static Optional<Loss> of(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.running() && !found.deleting())
-        .flatMap(found -> lastWords(found).or(() -> OutOfReach.of(view, found)));
+        .flatMap(found -> confirmedLoss(found).or(() -> OutOfReach.of(view, found)));
   }
 
   /// Whether a member has repeatedly exited because its volume is empty.
   public static boolean isVolumeEmpty(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
-        .flatMap(LostData::lastWords)
-        .filter(loss -> loss.code().equals(NOTHING_THERE))
+        .flatMap(LostData::confirmedLoss)
+        .filter(loss -> loss.code().equals(DATA_MISSING))
         .isPresent();
   }
 
@@ -51,17 +51,17 @@ public final class LostData {
 
   /// Whether the member's last termination message says that it found no data.
   static boolean reportsEmptyVolume(PodView pod) {
-    return reported(pod).filter(loss -> loss.code().equals(NOTHING_THERE)).isPresent();
+    return reportedLoss(pod).filter(loss -> loss.code().equals(DATA_MISSING)).isPresent();
   }
 
-  private static Optional<Loss> lastWords(PodView pod) {
-    return reported(pod).filter(_ -> pod.restarts() >= ATTEMPTS_MIN);
+  private static Optional<Loss> confirmedLoss(PodView pod) {
+    return reportedLoss(pod).filter(_ -> pod.restarts() >= ATTEMPTS_MIN);
   }
 
-  private static Optional<Loss> reported(PodView pod) {
+  private static Optional<Loss> reportedLoss(PodView pod) {
     return pod.lastError()
         .filter(_ -> !NewerFormat.isReported(pod))
-        .flatMap(words -> CODE.matcher(words).results().reduce((_, last) -> last))
+        .flatMap(message -> CODE.matcher(message).results().reduce((_, last) -> last))
         .map(match -> match.group(1))
         .map(code -> new Loss(code, "has lost its data (%s)".formatted(code)));
   }

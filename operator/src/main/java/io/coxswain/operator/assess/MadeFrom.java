@@ -25,7 +25,7 @@ public final class MadeFrom {
   }
 
   /// The fingerprint of the storage class and size.
-  public static String volumes(StoreClusterSpec spec) {
+  public static String storageFingerprint(StoreClusterSpec spec) {
     return Fingerprint.of(Arrays.asList(spec.storage().storageClassName(), spec.storage().size()));
   }
 }

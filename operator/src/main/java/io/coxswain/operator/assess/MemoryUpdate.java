@@ -34,40 +34,40 @@ public final class MemoryUpdate {
   public static ClusterMemory of(ClusterView view, Map<ObjectView.Key, String> applied) {
     ClusterMemory before = view.memory();
     return new ClusterMemory(
-        steady(view),
+        healthyPeriod(view),
         view.confirmedLeader().isEmpty(),
-        silent(view),
-        caughtUp(view)
+        unresponsiveSince(view),
+        caughtUpLearner(view)
             .map(learner ->
                 before
                     .caughtUp()
                     .filter(seen -> seen.member().equals(learner))
                     .orElseGet(() -> new CaughtUp(learner, view.upMillis()))),
         before.refused(),
-        with(before.applied(), applied),
+        merge(before.applied(), applied),
         view.leader()
             .flatMap(leader ->
                 leader.auth().map(auth -> new SeenAuth(leader.report().clusterId(), auth)))
             .or(before::auth),
-        Logins.toCome(view));
+        Logins.pendingCredentials(view));
   }
 
-  private static Optional<Steady> steady(ClusterView view) {
+  private static Optional<Steady> healthyPeriod(ClusterView view) {
     boolean healthy =
-        Health.of(view).filter(Health::complete).isPresent()
+        Health.of(view).filter(Health::allVotersHealthy).isPresent()
             && view.membersByPod().entrySet().stream()
                 .allMatch(member -> member.getValue().learner() || view.isReady(member.getKey()));
     if (!healthy) {
       return Optional.empty();
     }
-    Set<String> starts = view.voterStarts();
+    Set<String> starts = view.voterIncarnations();
     return view.memory()
         .votersHealthy()
         .filter(before -> before.starts().equals(starts))
         .or(() -> Optional.of(new Steady(starts, view.upMillis())));
   }
 
-  private static Map<String, Long> silent(ClusterView view) {
+  private static Map<String, Long> unresponsiveSince(ClusterView view) {
     Map<String, Long> before = view.memory().silentSinceMillis();
     Stream<String> pods =
         view.pods().values().stream()
@@ -82,7 +82,7 @@ public final class MemoryUpdate {
         .collect(Collectors.toMap(uid -> uid, uid -> before.getOrDefault(uid, view.upMillis())));
   }
 
-  private static Map<ObjectView.Key, String> with(
+  private static Map<ObjectView.Key, String> merge(
       Map<ObjectView.Key, String> before, Map<ObjectView.Key, String> now) {
     Map<ObjectView.Key, String> both = new HashMap<>(before);
     both.putAll(now);
@@ -90,19 +90,19 @@ public final class MemoryUpdate {
   }
 
   /// The learner that is caught up in this view, regardless of for how long.
-  public static Optional<MemberId> caughtUp(ClusterView view) {
+  public static Optional<MemberId> caughtUpLearner(ClusterView view) {
     return view.confirmedLeader()
         .map(leader -> leader.report().raft())
         .flatMap(raft ->
             raft.progress().stream()
                 .filter(MemberReport.Progress::learner)
                 .filter(MemberReport.Progress::recentlyActive)
-                .filter(peer -> keepsUp(peer.matchIndex(), raft.lastIndex()))
+                .filter(peer -> isCaughtUp(peer.matchIndex(), raft.lastIndex()))
                 .map(MemberReport.Progress::memberId)
                 .findFirst());
   }
 
-  private static boolean keepsUp(long match, long last) {
+  private static boolean isCaughtUp(long match, long last) {
     return match >= CAUGHT_UP_SHARE * last && last - match <= CAUGHT_UP_ENTRIES_MAX;
   }
 }

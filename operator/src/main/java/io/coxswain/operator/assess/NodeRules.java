@@ -18,7 +18,7 @@ public final class NodeRules {
   private NodeRules() {}
 
   /// Whether a node matches the node selector and required node affinity in `spec.pod`.
-  public static boolean admits(@Nullable PodSpec pod, NodeView node) {
+  public static boolean matches(@Nullable PodSpec pod, NodeView node) {
     if (pod == null) {
       return true;
     }
@@ -27,27 +27,27 @@ public final class NodeRules {
         && Optional.ofNullable(pod.affinity())
             .map(Affinity::getNodeAffinity)
             .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
-            .filter(selector -> !admits(selector, node))
+            .filter(selector -> !matches(selector, node))
             .isEmpty();
   }
 
   /// Whether a node matches a selector. Terms are ORed, a term's requirements are ANDed, and an
   /// empty term matches no node.
-  public static boolean admits(NodeSelector selector, NodeView node) {
+  public static boolean matches(NodeSelector selector, NodeView node) {
     return selector.getNodeSelectorTerms().stream()
         .filter(term ->
             !rules(term.getMatchExpressions()).isEmpty() || !rules(term.getMatchFields()).isEmpty())
-        .anyMatch(term -> holds(term, node));
+        .anyMatch(term -> isSatisfied(term, node));
   }
 
-  private static boolean holds(NodeSelectorTerm term, NodeView node) {
+  private static boolean isSatisfied(NodeSelectorTerm term, NodeView node) {
     return rules(term.getMatchExpressions()).stream()
-            .allMatch(rule -> holds(rule, node.labels().get(rule.getKey())))
+            .allMatch(rule -> isSatisfied(rule, node.labels().get(rule.getKey())))
         // The only field that matchFields supports is metadata.name.
-        && rules(term.getMatchFields()).stream().allMatch(rule -> holds(rule, node.name()));
+        && rules(term.getMatchFields()).stream().allMatch(rule -> isSatisfied(rule, node.name()));
   }
 
-  private static boolean holds(NodeSelectorRequirement rule, @Nullable String value) {
+  private static boolean isSatisfied(NodeSelectorRequirement rule, @Nullable String value) {
     List<String> values = Optional.ofNullable(rule.getValues()).orElse(List.of());
     return switch (rule.getOperator()) {
       case "In" -> value != null && values.contains(value);

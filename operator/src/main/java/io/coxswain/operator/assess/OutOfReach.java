@@ -26,13 +26,14 @@ public final class OutOfReach {
     if (place.isEmpty() || view.nodes().isEmpty() || pod.node().isPresent()) {
       return Optional.empty();
     }
-    List<NodeView> nodes = reached(view, place.get());
+    List<NodeView> nodes = nodesWithAccess(view, place.get());
     boolean off = !nodes.isEmpty() && nodes.stream().allMatch(NodeView::outOfService);
-    if (place.get().onOneNode() && (off || (nodes.isEmpty() && view.silentFor(pod, WAIT)))) {
+    if (place.get().onOneNode()
+        && (off || (nodes.isEmpty() && view.isUnresponsiveFor(pod, WAIT)))) {
       return Optional.of(
           new LostData.Loss("NODE_GONE", "has lost its volume because the volume's node is gone"));
     }
-    return excludes(view, place.get()) && view.silentFor(pod, WAIT)
+    return excludes(view, place.get()) && view.isUnresponsiveFor(pod, WAIT)
         ? Optional.of(
             new LostData.Loss(
                 "NODE_EXCLUDED",
@@ -42,17 +43,17 @@ public final class OutOfReach {
 
   /// Whether `spec.pod` allows some nodes, but none that can attach the volume.
   public static boolean excludes(ClusterView view, VolumePlace place) {
-    List<NodeView> nodes = reached(view, place);
+    List<NodeView> nodes = nodesWithAccess(view, place);
     return !nodes.isEmpty()
-        && nodes.stream().noneMatch(node -> NodeRules.admits(view.spec().pod(), node))
+        && nodes.stream().noneMatch(node -> NodeRules.matches(view.spec().pod(), node))
         // If no node is allowed at all, a new volume would not help.
         && view.nodes().values().stream()
-            .anyMatch(node -> NodeRules.admits(view.spec().pod(), node));
+            .anyMatch(node -> NodeRules.matches(view.spec().pod(), node));
   }
 
-  private static List<NodeView> reached(ClusterView view, VolumePlace place) {
+  private static List<NodeView> nodesWithAccess(ClusterView view, VolumePlace place) {
     return view.nodes().values().stream()
-        .filter(node -> NodeRules.admits(place.nodes(), node))
+        .filter(node -> NodeRules.matches(place.nodes(), node))
         .toList();
   }
 }

@@ -19,7 +19,7 @@ public final class PodRevision {
 
   public static String of(ClusterView view) {
     Optional<ImageSpec> image = Optional.ofNullable(view.spec().image());
-    List<@Nullable Object> settled =
+    List<@Nullable Object> settings =
         new ArrayList<@Nullable Object>(
             Arrays.asList(
                 Optional.ofNullable(view.status().version()).map(VersionStatus::image).orElse(""),
@@ -28,9 +28,9 @@ public final class PodRevision {
                 view.spec().pod(),
                 view.annotations().restart().orElse(null)));
     // Added only with TLS, so that revisions from operators without TLS support stay valid.
-    Optional.of(Encryption.wanted(view)).filter(Transport::takesTls).ifPresent(settled::add);
-    settled.addAll(StoreFlags.requested(view.spec()));
-    settled.addAll(StoreFlags.site(view));
-    return Fingerprint.of(settled);
+    Optional.of(Encryption.wanted(view)).filter(Transport::acceptsTls).ifPresent(settings::add);
+    settings.addAll(StoreFlags.requested(view.spec()));
+    settings.addAll(StoreFlags.site(view));
+    return Fingerprint.of(settings);
   }
 }

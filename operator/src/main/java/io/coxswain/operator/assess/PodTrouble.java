@@ -11,9 +11,9 @@ public final class PodTrouble {
 
   /// A human-readable reason; empty if the pod's container is running.
   public static Optional<String> of(ClusterView view, String pod) {
-    Optional<String> hindrance = Optional.ofNullable(view.hindrances().get(pod));
-    if (hindrance.isPresent()) {
-      return hindrance;
+    Optional<String> blocker = Optional.ofNullable(view.podBlockers().get(pod));
+    if (blocker.isPresent()) {
+      return blocker;
     }
     Optional<PodView> found = Optional.ofNullable(view.pods().get(pod));
     if (found.isEmpty()) {
@@ -23,7 +23,7 @@ public final class PodTrouble {
       return Optional.empty();
     }
     if (found.get().lastError().isPresent()) {
-      return found.get().lastError().map(PodTrouble::ended);
+      return found.get().lastError().map(PodTrouble::describeTermination);
     }
     String volume = view.names().volume(pod);
     boolean bound =
@@ -35,7 +35,7 @@ public final class PodTrouble {
             : "its PVC %s is not bound".formatted(volume));
   }
 
-  public static String ended(String lastError) {
+  public static String describeTermination(String lastError) {
     return "its container terminated with " + lastError;
   }
 }

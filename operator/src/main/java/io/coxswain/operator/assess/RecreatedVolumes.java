@@ -20,12 +20,12 @@ public final class RecreatedVolumes {
             .isPresent();
     boolean unstarted =
         Optional.ofNullable(view.membersByPod().get(pod))
-            .filter(member -> !member.started())
+            .filter(member -> !member.hasStarted())
             .isPresent();
     return recorded(view, pod)
         .filter(member -> memberId.equals(member.memberId()) && !responds && !unstarted)
         .map(MemberStatus::volumeUid)
-        .or(() -> present(view, pod).map(VolumeView::uid));
+        .or(() -> currentVolume(view, pod).map(VolumeView::uid));
   }
 
   /// Whether a pod's PVC was recreated and holds no data. A member that exits for another reason than missing data may have found some.
@@ -33,7 +33,7 @@ public final class RecreatedVolumes {
     Optional<String> data =
         recorded(view, pod).map(MemberStatus::memberId).flatMap(id -> dataUid(view, pod, id));
     boolean recreated =
-        present(view, pod)
+        currentVolume(view, pod)
             .filter(volume ->
                 volume.memberId().isEmpty() && data.isPresent() && !data.get().equals(volume.uid()))
             .isPresent();
@@ -49,7 +49,7 @@ public final class RecreatedVolumes {
         .findFirst();
   }
 
-  private static Optional<VolumeView> present(ClusterView view, String pod) {
+  private static Optional<VolumeView> currentVolume(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod))).filter(view::owns);
   }
 }

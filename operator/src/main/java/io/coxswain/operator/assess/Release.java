@@ -37,14 +37,14 @@ public record Release(int major, int minor) implements Comparable<Release> {
   }
 
   /// Whether this release is known not to support a feature level. Every release supports level 1.
-  public boolean lacks(int featureLevel) {
+  public boolean lacksFeatureLevel(int featureLevel) {
     return OLDEST_BY_LEVEL.entrySet().stream()
         .anyMatch(entry ->
             entry.getKey() > 1 && entry.getKey() <= featureLevel && isBefore(entry.getValue()));
   }
 
   /// Whether one rolling update can span the distance to a later release.
-  boolean reaches(Release later) {
+  boolean canUpgradeTo(Release later) {
     return !furthestMinor().isBefore(later) || later.equals(new Release(major + 1, 0));
   }
 

@@ -48,7 +48,7 @@ public final class SickMembers {
   private static long wrongMtus(List<Finding> findings, String member) {
     return findings.stream()
         .filter(finding -> finding.getCause().equals(HealthFindings.WRONG_MTU))
-        .filter(finding -> HealthFindings.members(finding).contains(member))
+        .filter(finding -> HealthFindings.culprits(finding).contains(member))
         .count();
   }
 

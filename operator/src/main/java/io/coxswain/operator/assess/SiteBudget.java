@@ -18,8 +18,8 @@ public final class SiteBudget {
   public static int minAvailable(ClusterView view) {
     return Health.of(view)
         .filter(_ -> Sites.hasOpenTurn(view))
-        .map(health -> Math.max(open(view, health), ConnectedQuorum.minAvailable(view)))
-        .orElseGet(() -> closed(view));
+        .map(health -> Math.max(duringTurn(view, health), ConnectedQuorum.minAvailable(view)))
+        .orElseGet(() -> outsideTurn(view));
   }
 
   /// Whether Kubernetes enforces [#minAvailable].
@@ -27,17 +27,17 @@ public final class SiteBudget {
     return view.sites().minAvailable().equals(Optional.of(minAvailable(view)));
   }
 
-  private static int closed(ClusterView view) {
+  private static int outsideTurn(ClusterView view) {
     return Math.max(
         view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 
   /// One voter may be down here, if the healthy voters of all sites form a quorum without it.
-  private static int open(ClusterView view, Health health) {
+  private static int duringTurn(ClusterView view, Health health) {
     Map<String, MemberReport.Listed> local = view.membersByPod();
     // A learner counts from just before its promotion.
     Set<MemberId> voters = new HashSet<>(health.voters());
-    MemoryUpdate.caughtUp(view).ifPresent(voters::add);
+    MemoryUpdate.caughtUpLearner(view).ifPresent(voters::add);
     if (voters.size() == 1) {
       return 0;
     }

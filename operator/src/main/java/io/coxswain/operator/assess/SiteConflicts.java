@@ -48,8 +48,8 @@ public final class SiteConflicts {
 
   private static boolean isListed(ClusterView view, String site) {
     return view.sites().answers().values().stream()
-        .flatMap(answer -> answer.answer().stream())
+        .flatMap(answer -> answer.response().stream())
         .flatMap(report -> report.membership().members().stream())
-        .anyMatch(member -> member.isIn(site));
+        .anyMatch(member -> member.isInSite(site));
   }
 }

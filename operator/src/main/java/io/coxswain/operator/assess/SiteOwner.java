@@ -21,7 +21,7 @@ public final class SiteOwner {
   /// The owner site's name; empty until the first site has registered. The status preserves it
   /// across a restore or a quorum recovery.
   public static Optional<String> name(ClusterView view) {
-    return Sites.current(view)
+    return Sites.confirmedRecord(view)
         .filter(record -> !record.isEmpty())
         .map(record -> record.content().getOwner())
         .or(() -> view.site().map(_ -> view.status().sites()).map(SitesStatus::owner));

@@ -21,7 +21,7 @@ public final class Sites {
   }
 
   /// The sites' record, if a quorum has just confirmed it.
-  public static Optional<SiteRecord> current(ClusterView view) {
+  public static Optional<SiteRecord> confirmedRecord(ClusterView view) {
     return view.confirmedLeader().flatMap(_ -> view.sites().record());
   }
 
@@ -45,7 +45,7 @@ public final class Sites {
                 .map(member -> entry(view, member))
                 .sorted(Comparator.comparing(SitesStatus.Member::name))
                 .toList())
-        .orElseGet(() -> SiteUrls.remembered(view));
+        .orElseGet(() -> SiteUrls.recordedMembers(view));
   }
 
   private static SitesStatus.Member entry(ClusterView view, MemberReport.Listed member) {
@@ -71,13 +71,15 @@ public final class Sites {
   }
 
   /// The members of other sites that do not respond to the operator, each with the reason.
-  public static List<String> silent(ClusterView view) {
+  public static List<String> unresponsiveMembers(ClusterView view) {
     return remoteMembers(view).stream()
-        .filter(member -> view.sites().at(member.peerURL()).answer().isEmpty())
+        .filter(member -> view.sites().responseAt(member.peerURL()).response().isEmpty())
         .map(member ->
             "%s in site %s (%s)"
                 .formatted(
-                    member.name(), member.site(), view.sites().at(member.peerURL()).silence()))
+                    member.name(),
+                    member.site(),
+                    view.sites().responseAt(member.peerURL()).failureReason()))
         .toList();
   }
 
@@ -90,7 +92,7 @@ public final class Sites {
   }
 
   /// Whether another site has members, or may add one at any time.
-  public static boolean areSeveral(ClusterView view) {
+  public static boolean isMultiSite(ClusterView view) {
     return !remoteMembers(view).isEmpty()
         || view.sites()
             .record()
@@ -101,7 +103,7 @@ public final class Sites {
   /// The turn in progress, which is one site's permission to stop a voter. A turn held by a site
   /// without members is ignored.
   public static Optional<Turn> turn(ClusterView view) {
-    return current(view)
+    return confirmedRecord(view)
         .map(record -> record.content().getTurn())
         .filter(turn -> turn.getState() != Turn.State.ENDED && hasMembers(view, turn.getSite()));
   }

@@ -52,7 +52,7 @@ public final class StoreFlags {
   /// The flags of `spec.site`, unless a member would refuse them: in a version without sites, or while it accepts plaintext.
   static List<String> site(ClusterView view) {
     SiteSpec site = view.spec().site();
-    if (site == null || Encryption.wanted(view).takesPlaintext() || lacksSites(view)) {
+    if (site == null || Encryption.wanted(view).acceptsPlaintext() || lacksSites(view)) {
       return List.of();
     }
     String role =
@@ -65,7 +65,9 @@ public final class StoreFlags {
   }
 
   private static boolean lacksSites(ClusterView view) {
-    return release(view).filter(release -> release.lacks(SiteRecord.FEATURE_LEVEL)).isPresent();
+    return release(view)
+        .filter(release -> release.lacksFeatureLevel(SiteRecord.FEATURE_LEVEL))
+        .isPresent();
   }
 
   private static Optional<Release> release(ClusterView view) {

@@ -22,13 +22,15 @@ public final class TerminatingVolumes {
 
   /// The Terminating PVCs of members, in the order of their names.
   public static List<VolumeView> all(ClusterView view) {
-    return view.volumes().values().stream().filter(volume -> isOne(view, volume)).toList();
+    return view.volumes().values().stream()
+        .filter(volume -> isTerminatingMemberVolume(view, volume))
+        .toList();
   }
 
   /// Whether the member of a pod runs on a Terminating PVC.
-  public static boolean has(ClusterView view, String pod) {
+  public static boolean isUsedBy(ClusterView view, String pod) {
     VolumeView volume = view.volumes().get(view.names().volume(pod));
-    return volume != null && isOne(view, volume);
+    return volume != null && isTerminatingMemberVolume(view, volume);
   }
 
   /// Whether a PVC was deleted so recently that its pod may be deleted next.
@@ -40,14 +42,14 @@ public final class TerminatingVolumes {
 
   /// Whether stopping a pod would destroy a copy of the data that the cluster still needs.
   public static boolean holdsNeededCopy(ClusterView view, String pod) {
-    return has(view, pod) && view.hasFormed() && !isDispensable(view, pod);
+    return isUsedBy(view, pod) && view.hasFormed() && !isDispensable(view, pod);
   }
 
   /// Whether the pod's member is a healthy voter, and all other voters are on Terminating PVCs.
-  public static boolean hasOnlySoundCopy(ClusterView view, String pod) {
+  public static boolean holdsOnlySafeCopy(ClusterView view, String pod) {
     List<MemberReport.Listed> sound =
         view.membersByPod().entrySet().stream()
-            .filter(member -> !member.getValue().learner() && !has(view, member.getKey()))
+            .filter(member -> !member.getValue().learner() && !isUsedBy(view, member.getKey()))
             .map(Map.Entry::getValue)
             .toList();
     return sound.size() == 1
@@ -63,17 +65,17 @@ public final class TerminatingVolumes {
     return all(view).stream()
         .filter(volume -> holdsNeededCopy(view, volume.pod()))
         .findFirst()
-        .map(volume -> danger(view, volume.pod()));
+        .map(volume -> describeDataLoss(view, volume.pod()));
   }
 
   /// Says what stopping a pod would do.
-  public static String danger(ClusterView view, String pod) {
+  public static String describeDataLoss(ClusterView view, String pod) {
     return "PVC %s is Terminating, so stopping %s would destroy its data"
         .formatted(view.names().volume(pod), pod);
   }
 
   /// Ignores the PVC's labels, because it holds a member's data whoever owns it.
-  private static boolean isOne(ClusterView view, VolumeView volume) {
+  private static boolean isTerminatingMemberVolume(ClusterView view, VolumeView volume) {
     return volume.deleting()
         && volume.bound()
         && isInUse(view, volume.pod())
@@ -86,19 +88,19 @@ public final class TerminatingVolumes {
 
   private static boolean isDispensable(ClusterView view, String pod) {
     return Health.of(view)
-        .map(health -> isDownBesideASafeQuorum(view, health, pod))
-        .orElseGet(() -> isGivenUp(view, pod));
+        .map(health -> isUnhealthyWithQuorumIntact(view, health, pod))
+        .orElseGet(() -> isAbandonedByRecovery(view, pod));
   }
 
   /// Whether a member is unhealthy while a healthy quorum runs on intact PVCs. Such a member may be
   /// restarted: that may be the only fix, and a migration would wait for it to become healthy.
-  private static boolean isDownBesideASafeQuorum(ClusterView view, Health health, String pod) {
+  private static boolean isUnhealthyWithQuorumIntact(ClusterView view, Health health, String pod) {
     Set<String> healthy =
         view.membersByPod().entrySet().stream()
             .filter(member -> health.healthy().contains(member.getValue().memberId()))
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
-    int safe = (int) healthy.stream().filter(other -> !has(view, other)).count();
+    int safe = (int) healthy.stream().filter(other -> !isUsedBy(view, other)).count();
     return !healthy.contains(pod)
         && QuorumMath.canCommit(health.voterCount(), safe + healthyInOtherSites(view));
   }
@@ -113,12 +115,12 @@ public final class TerminatingVolumes {
 
   /// A quorum recovery must stop the other members, and keeps only the survivor's data. A pod that has stopped already keeps its copy, in
   /// case the survivor does not start. A learner may not have received the data yet.
-  private static boolean isGivenUp(ClusterView view, String pod) {
+  private static boolean isAbandonedByRecovery(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod)).filter(PodView::running).isPresent()
         && view.status()
             .openRecovery()
             .map(RecoveryStatus::survivor)
-            .filter(survivor -> !survivor.equals(pod) && !has(view, survivor))
+            .filter(survivor -> !survivor.equals(pod) && !isUsedBy(view, survivor))
             .filter(survivor -> !LastKnownList.isLearner(view, survivor))
             .isPresent();
   }

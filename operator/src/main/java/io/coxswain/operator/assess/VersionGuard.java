@@ -30,9 +30,9 @@ public final class VersionGuard {
   }
 
   private Optional<String> refusal() {
-    Optional<Integer> unsupported = FeatureLevels.inForce(view).filter(release::lacks);
+    Optional<Integer> unsupported = FeatureLevels.inForce(view).filter(release::lacksFeatureLevel);
     if (unsupported.isPresent()) {
-      return unsupported.map(this::levelIsRaised);
+      return unsupported.map(this::featureLevelRefusal);
     }
     // An image that was accepted stays accepted, unless the level is raised during its rollout.
     if (WantedVersion.same(wanted, view.status().version())) {
@@ -53,7 +53,7 @@ public final class VersionGuard {
                 .map(MemberStatus::version))
         .flatMap(running -> Release.parse(running).stream())
         .min(Comparator.naturalOrder())
-        .filter(oldest -> !oldest.reaches(release))
+        .filter(oldest -> !oldest.canUpgradeTo(release))
         .map(oldest ->
             "cannot upgrade from %s to %s: upgrade one minor version at a time, starting with %s"
                 .formatted(oldest, version, oldest.furthestMinor()));
@@ -72,14 +72,14 @@ public final class VersionGuard {
           "cannot downgrade from %s to %s because the older version may not be able to read the data; set %s back to %s, or restore a backup into a new cluster"
               .formatted(wanted.current(), version, field(), wanted.current()));
     }
-    return release.reaches(current)
+    return release.canUpgradeTo(current)
         ? Optional.empty()
         : Optional.of(
             "cannot downgrade from %s to %s: roll back one minor version at a time"
                 .formatted(wanted.current(), version));
   }
 
-  private String levelIsRaised(int level) {
+  private String featureLevelRefusal(int level) {
     return "cannot downgrade to %s, which does not support the cluster's feature level %d; set %s back to %s, or restore a backup from before the level was raised into a new cluster"
         .formatted(
             version,

@@ -82,7 +82,7 @@ public final class WantedSpace {
 
   private static long largest(ClusterView view, ToLongFunction<MemberReport.Space> figure) {
     return view.answers().values().stream()
-        .flatMap(answer -> answer.answer().flatMap(MemberReport::space).stream())
+        .flatMap(answer -> answer.response().flatMap(MemberReport::space).stream())
         .mapToLong(figure)
         .max()
         .orElse(0);

@@ -19,7 +19,7 @@ public final class WantedVersion {
 
   /// The version to record at bootstrap or after the status was lost. If a StatefulSet exists, its
   /// image supplies the defaults.
-  public static VersionStatus latched(ClusterView view, PlanSettings settings) {
+  public static VersionStatus initial(ClusterView view, PlanSettings settings) {
     Matcher image =
         REPOSITORY_AND_TAG.matcher(view.statefulSet().map(StatefulSetView::image).orElse(""));
     return resolve(
@@ -43,7 +43,7 @@ public final class WantedVersion {
 
   /// The version to write to the status. After a completed rollout, the target becomes the default
   /// for a spec that names no version.
-  public static @Nullable VersionStatus settled(ClusterView view) {
+  public static @Nullable VersionStatus forStatus(ClusterView view) {
     VersionStatus present = view.status().version();
     boolean reached =
         view.hasFormed()

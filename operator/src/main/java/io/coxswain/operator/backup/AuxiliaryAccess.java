@@ -13,9 +13,9 @@ public final class AuxiliaryAccess {
   /// Whether auxiliary pods connect with TLS, for which they mount the operator's client
   /// certificate.
   public static boolean usesTls(ClusterView view) {
-    return Encryption.wanted(view).takesTls()
+    return Encryption.wanted(view).acceptsTls()
         && view.pods().values().stream()
-            .allMatch(member -> member.template().transport().takesTls());
+            .allMatch(member -> member.template().transport().acceptsTls());
   }
 
   /// The bearer token for requests to auxiliary pods. With TLS it is a hash of the operator's

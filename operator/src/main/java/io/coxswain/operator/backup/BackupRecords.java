@@ -26,8 +26,8 @@ public record BackupRecords(
     Map<BackupView, StoreBackupStatus> update,
     List<BackupView> delete) {
 
-  /// @param trouble why backups are not being taken, or empty if no reason is known
-  public static BackupRecords of(ClusterView view, String trouble) {
+  /// @param problem why backups are not being taken, or empty if no reason is known
+  public static BackupRecords of(ClusterView view, String problem) {
     BackupRecords changes =
         new BackupRecords(
             new ArrayList<>(), new TreeMap<>(), new LinkedHashMap<>(), new ArrayList<>());
@@ -42,7 +42,7 @@ public record BackupRecords(
     for (BackupView backup : view.helpers().backups().get()) {
       changes.create.remove(backup.name());
       if (backup.cluster().equals(view.names())) {
-        changes.compare(backup, spec, report, trouble);
+        changes.collectChanges(backup, spec, report, problem);
       }
     }
     changes
@@ -57,7 +57,8 @@ public record BackupRecords(
     return view.names().name() + "-" + snapshot.getId().replace('T', '-').replaceFirst("\\..*", "");
   }
 
-  private void compare(BackupView backup, BackupSpec spec, AgentReport report, String trouble) {
+  private void collectChanges(
+      BackupView backup, BackupSpec spec, AgentReport report, String problem) {
     Optional<Manifest> found =
         report.getBackupsList().stream()
             .filter(one ->
@@ -74,20 +75,20 @@ public record BackupRecords(
                         .noneMatch(known.id()::equals)));
     if (found.isPresent()) {
       if (backup.status().phase() != Phase.VERIFIED || known == null) {
-        update.put(backup, verified(found.get(), spec, report));
+        update.put(backup, verifiedStatus(found.get(), spec, report));
       }
     } else if (backup.scheduledId().isPresent()) {
       if (gone) {
         delete.add(backup);
       }
-    } else if (backup.isOpen()) {
+    } else if (backup.isPending()) {
       if (!report.getRequestsList().contains(backup.uid())) {
         request.add(backup.uid());
       }
       update.put(
           backup,
           new StoreBackupStatus(
-              Phase.PENDING, trouble.isEmpty() ? report.getProgress() : trouble, null));
+              Phase.PENDING, problem.isEmpty() ? report.getProgress() : problem, null));
     } else if (gone && known != null) {
       update.put(
           backup,
@@ -98,7 +99,7 @@ public record BackupRecords(
     }
   }
 
-  private static StoreBackupStatus verified(
+  private static StoreBackupStatus verifiedStatus(
       Manifest snapshot, BackupSpec spec, AgentReport report) {
     return new StoreBackupStatus(
         Phase.VERIFIED,
@@ -116,7 +117,7 @@ public record BackupRecords(
   }
 
   /// Whether any StoreBackup must be created, updated or deleted.
-  public boolean writes() {
+  public boolean hasWrites() {
     return !create.isEmpty() || !update.isEmpty() || !delete.isEmpty();
   }
 }

@@ -25,7 +25,9 @@ public final class BackupSchedule {
                         .formatted(
                             cron,
                             error,
-                            deployed(view).map("'%s'"::formatted).orElse("the default schedule"))));
+                            deployedSchedule(view)
+                                .map("'%s'"::formatted)
+                                .orElse("the default schedule"))));
   }
 
   /// `spec.backup`, with the agent's current schedule in place of an invalid one.
@@ -34,12 +36,12 @@ public final class BackupSchedule {
         .map(spec ->
             spec.schedule() == null || parseError(spec.schedule()).isEmpty()
                 ? spec
-                : spec.withSchedule(deployed(view).orElse(null)));
+                : spec.withSchedule(deployedSchedule(view).orElse(null)));
   }
 
   /// The schedule in the agent's Deployment, if it is valid. An earlier release may have deployed
   /// an invalid one.
-  private static Optional<String> deployed(ClusterView view) {
+  private static Optional<String> deployedSchedule(ClusterView view) {
     ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
     return view.objects().stream()
         .filter(object -> object.key().equals(agent))

@@ -21,18 +21,20 @@ public final class Backups {
   private Backups() {}
 
   /// Why the agent should not run, or empty if it should.
-  public static Optional<String> rest(ClusterView view) {
+  public static Optional<String> suspensionReason(ClusterView view) {
     if (view.spec().hibernates()) {
       return Optional.of("backups are suspended while the cluster is hibernated");
     }
     if (!SiteOwner.isHere(view)) {
       return Optional.of("only %s takes backups".formatted(SiteOwner.describe(view)));
     }
-    if (Imports.isFollowing(view)) {
+    if (Imports.isImporting(view)) {
       return Optional.of("backups start after the switchover from etcd");
     }
     boolean replaced = view.pods().isEmpty() && Restores.running(view).isPresent();
-    return view.status().clusterId() == null || replaced || Restores.toStartFrom(view).isPresent()
+    return view.status().clusterId() == null
+            || replaced
+            || Restores.awaitingActivation(view).isPresent()
         ? Optional.of("backups start when the cluster is available")
         : Optional.empty();
   }
@@ -48,7 +50,7 @@ public final class Backups {
   /// keeps running and is returned instead.
   public static Optional<AuxiliaryPodView> agent(ClusterView view) {
     return view.helpers()
-        .staying(AuxiliaryPod.BACKUP)
+        .activePod(AuxiliaryPod.BACKUP)
         .filter(found ->
             !view.specProblems().isEmpty()
                 || view.specFields().anyPruned()

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class Flags {
   private final List<String> flags = new ArrayList<>();
 
-  public Flags(String... words) {
-    flags.addAll(List.of(words));
+  public Flags(String... arguments) {
+    flags.addAll(List.of(arguments));
   }
 
   @CanIgnoreReturnValue

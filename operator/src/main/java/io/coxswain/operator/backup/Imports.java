@@ -12,11 +12,11 @@ public final class Imports {
   private Imports() {}
 
   /// Whether the cluster imports from etcd and, according to its status, has not switched over yet.
-  public static boolean isFollowing(ClusterView view) {
-    return view.spec().importFrom() != null && !isOpen(view);
+  public static boolean isImporting(ClusterView view) {
+    return view.spec().importFrom() != null && !hasSwitchedOver(view);
   }
 
-  public static boolean isOpen(ClusterView view) {
+  public static boolean hasSwitchedOver(ClusterView view) {
     return view.status().imported() != null
         && view.status().imported().phase() == ImportStatus.Phase.OPEN;
   }
@@ -24,12 +24,12 @@ public final class Imports {
   /// The importer's report, or empty if it does not respond.
   public static Optional<ImportReport> report(ClusterView view) {
     return view.helpers()
-        .staying(AuxiliaryPod.IMPORT)
+        .activePod(AuxiliaryPod.IMPORT)
         .flatMap(found -> found.report(ImportReport.class));
   }
 
   /// Whether the importer is replicating and reports no problems.
-  public static boolean isWell(ClusterView view) {
+  public static boolean isHealthy(ClusterView view) {
     return report(view)
         .filter(report ->
             report.getPhase() == ImportReport.Phase.FOLLOWING && report.getProblemsCount() == 0)
@@ -39,7 +39,7 @@ public final class Imports {
   /// Describes the state of the import. The text omits revisions, so that it does not change with
   /// every write.
   public static String describe(ClusterView view) {
-    if (isWell(view)) {
+    if (isHealthy(view)) {
       return "the cluster is replicating from etcd and rejects writes; to switch over, create a"
           + " StoreTask with finishImport: {}";
     }
@@ -51,11 +51,11 @@ public final class Imports {
                     : report.getPhase() == ImportReport.Phase.STARTING
                         ? "the importer is saving a snapshot of etcd"
                         : "the importer is waiting for the members")
-            .orElseGet(() -> view.helpers().silence(AuxiliaryPod.IMPORT, view.names()));
+            .orElseGet(() -> view.helpers().whyUnresponsive(AuxiliaryPod.IMPORT, view.names()));
   }
 
   public static @Nullable ImportStatus status(ClusterView view) {
-    if (!isFollowing(view)) {
+    if (!isImporting(view)) {
       return view.status().imported();
     }
     ImportReport report = report(view).orElse(ImportReport.getDefaultInstance());
@@ -64,7 +64,9 @@ public final class Imports {
     }
     return new ImportStatus(
         ImportStatus.Phase.FOLLOWING,
-        isWell(view) ? Math.max(0, report.getSourceRevision() - report.getTargetRevision()) : null,
+        isHealthy(view)
+            ? Math.max(0, report.getSourceRevision() - report.getTargetRevision())
+            : null,
         null);
   }
 }

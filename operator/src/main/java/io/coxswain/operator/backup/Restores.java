@@ -24,40 +24,40 @@ public final class Restores {
   private Restores() {}
 
   public static Optional<RestoreStatus> running(ClusterView view) {
-    return in(view, Phase.RUNNING);
+    return inPhase(view, Phase.RUNNING);
   }
 
-  private static Optional<RestoreStatus> in(ClusterView view, Phase phase) {
+  private static Optional<RestoreStatus> inPhase(ClusterView view, Phase phase) {
     return Optional.ofNullable(view.status().restore()).filter(restore -> restore.phase() == phase);
   }
 
   /// The successfully staged restore that the first member must start from. It is empty once the
   /// restored cluster has been seen serving.
-  public static Optional<RestoreStatus> toStartFrom(ClusterView view) {
-    return in(view, Phase.SUCCEEDED)
+  public static Optional<RestoreStatus> awaitingActivation(ClusterView view) {
+    return inPhase(view, Phase.SUCCEEDED)
         .filter(restore ->
             !view.bootstrapped()
                 || view.status()
                     .openRecovery()
-                    .filter(recovery -> isOf(view, recovery))
+                    .filter(recovery -> isRestoreRecovery(view, recovery))
                     .isPresent());
   }
 
   /// Whether this recovery was started by the last restore, and not by quorum loss.
-  public static boolean isOf(ClusterView view, RecoveryStatus recovery) {
-    return in(view, Phase.SUCCEEDED)
+  public static boolean isRestoreRecovery(ClusterView view, RecoveryStatus recovery) {
+    return inPhase(view, Phase.SUCCEEDED)
         .filter(restore -> restore.startedAt().equals(recovery.startedAt()))
         .isPresent();
   }
 
   /// The ID of the restore that the bootstrap waits for, which changes with each correction of the spec; empty if there is none.
-  public static Optional<String> atBirth(ClusterView view) {
+  public static Optional<String> bootstrapRestoreId(ClusterView view) {
     StoreClusterSpec spec = view.spec();
     boolean waits =
         spec.bringsData()
             && !view.hasFormed()
             && view.pods().values().stream().noneMatch(PodView::ready)
-            && in(view, Phase.SUCCEEDED).isEmpty();
+            && inPhase(view, Phase.SUCCEEDED).isEmpty();
     return waits
         ? Optional.of(
             id(
@@ -65,7 +65,7 @@ public final class Restores {
                     view.uid(),
                     spec.startsAsStandby() ? spec.standby() : spec.restore(),
                     spec.backup(),
-                    users(view),
+                    usersFlag(view),
                     MadeFrom.fingerprint(spec))))
         : Optional.empty();
   }
@@ -77,10 +77,10 @@ public final class Restores {
 
   /// The value of `coxswain-store restore --users`. An import keeps etcd's users, and accepts
   /// enabled authentication only with TLS, because the operator authenticates by certificate.
-  public static String users(ClusterView view) {
+  public static String usersFlag(ClusterView view) {
     AuthSpec auth = view.spec().auth();
-    if (Imports.isFollowing(view) || auth == null) {
-      return Imports.isFollowing(view) && view.spec().tls() != null ? "keep" : "keep-if-off";
+    if (Imports.isImporting(view) || auth == null) {
+      return Imports.isImporting(view) && view.spec().tls() != null ? "keep" : "keep-if-off";
     }
     return auth.judgesCallers() ? "lock" : "lock-and-off";
   }
@@ -97,7 +97,9 @@ public final class Restores {
           .map(task -> task.spec().restore())
           .map(spec -> RestoreSource.of(view, spec));
     }
-    return atBirth(view).filter(restore.id()::equals).map(_ -> RestoreSource.ofBootstrap(view));
+    return bootstrapRestoreId(view)
+        .filter(restore.id()::equals)
+        .map(_ -> RestoreSource.ofBootstrap(view));
   }
 
   public static String podName(ClusterView view, String id) {
@@ -115,6 +117,6 @@ public final class Restores {
         + ": "
         + pod.report(AgentReport.class)
             .map(AgentReport::getProgress)
-            .orElse(pod.pod().running() || pod.words().isEmpty() ? "starting" : pod.words());
+            .orElse(pod.pod().running() || pod.message().isEmpty() ? "starting" : pod.message());
   }
 }

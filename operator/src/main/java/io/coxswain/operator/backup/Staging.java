@@ -26,7 +26,7 @@ public final class Staging {
 
   /// Whether the cluster might be serving clients. A ready pod counts, because the operator may be
   /// unable to reach a healthy cluster.
-  public static boolean serves(ClusterView view) {
+  public static boolean mayBeServing(ClusterView view) {
     return view.confirmedLeader().isPresent()
         || view.pods().values().stream().anyMatch(PodView::ready);
   }
@@ -51,13 +51,13 @@ public final class Staging {
   }
 
   /// Whether the pod has done all that it can do while the members run.
-  public static boolean hasPassed(AuxiliaryPodView pod) {
+  public static boolean hasFinishedOnlinePhase(AuxiliaryPodView pod) {
     return pod.hasSucceeded() || needsStoppedMember(pod);
   }
 
   /// The image of release 0.2 fetches and checks the backup, but then refuses to write next to a running member.
   public static boolean needsStoppedMember(AuxiliaryPodView pod) {
-    return !pod.hasSucceeded() && pod.words().endsWith("[DATA_DIR_IN_USE]");
+    return !pod.hasSucceeded() && pod.message().endsWith("[DATA_DIR_IN_USE]");
   }
 
   /// Whether the pod was evicted, or has failed too often.
@@ -70,18 +70,18 @@ public final class Staging {
   public static boolean cannotStart(AuxiliaryPodView pod) {
     return !pod.hasEnded()
         && !pod.pod().running()
-        && pod.unchangedFor().compareTo(pod.words().isEmpty() ? PENDING_MAX : BLOCKED_MAX) >= 0;
+        && pod.unchangedFor().compareTo(pod.message().isEmpty() ? PENDING_MAX : BLOCKED_MAX) >= 0;
   }
 
   /// Whether the first member has moved to another node, where it cannot attach its volume while this pod has it.
-  public static boolean isLeftBehind(ClusterView view, AuxiliaryPodView pod) {
+  public static boolean isOnWrongNode(ClusterView view, AuxiliaryPodView pod) {
     Optional<String> node = firstMember(view).flatMap(PodView::node);
     return node.isPresent() && pod.pod().node().isPresent() && !node.equals(pod.pod().node());
   }
 
   /// The IP address of the backup agent, if it has the storage's PVC mounted on another node than the first member's. The restore then reads the
   /// backups through it.
-  public static Optional<String> relay(ClusterView view, BackupStorageSpec storage) {
+  public static Optional<String> relayAddress(ClusterView view, BackupStorageSpec storage) {
     BackupSpec own = view.spec().backup();
     if (own == null
         || storage.claimName() == null

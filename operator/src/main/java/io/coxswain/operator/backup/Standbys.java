@@ -16,7 +16,7 @@ public final class Standbys {
   /// The role that the leader reports, or else the last known one.
   public static Optional<Role> role(ClusterView view) {
     return view.confirmedLeader()
-        .filter(_ -> view.strangeClusterId().isEmpty())
+        .filter(_ -> view.unexpectedClusterId().isEmpty())
         .map(leader -> leader.report().role())
         .or(() -> Optional.ofNullable(view.status().standby()).map(StandbyStatus::role));
   }
@@ -36,18 +36,18 @@ public final class Standbys {
   /// Empty if the replicator does not respond.
   public static Optional<ReplicatorReport> report(ClusterView view) {
     return view.helpers()
-        .staying(AuxiliaryPod.REPLICATOR)
+        .activePod(AuxiliaryPod.REPLICATOR)
         .flatMap(found -> found.report(ReplicatorReport.class));
   }
 
   /// Why the replicator gives no report.
-  public static String silence(ClusterView view) {
+  public static String unavailableMessage(ClusterView view) {
     return "the replicator is unavailable: "
-        + view.helpers().silence(AuxiliaryPod.REPLICATOR, view.names());
+        + view.helpers().whyUnresponsive(AuxiliaryPod.REPLICATOR, view.names());
   }
 
   /// Replaces the replicator's flags in one of its messages with the fields that set them.
-  public static String inSpecTerms(String message) {
+  public static String replaceFlagsWithSpecFields(String message) {
     return message
         .replace("--remote-endpoints", "spec.standby.remoteEndpoints")
         .replace("--storage", "spec.standby.remoteBackups");

@@ -20,40 +20,40 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
   /// The tolerated clock skew, by which certificates are backdated.
   static final Duration SKEW = Duration.ofHours(1);
 
-  private static final Duration LAST_MOMENT = Duration.ofDays(10);
+  private static final Duration URGENT_RENEWAL_WINDOW_MAX = Duration.ofDays(10);
   private static final Duration LIFETIME = Duration.ofDays(5 * 365);
 
   /// Computes the desired CA, and creates a new one if it is missing or due for renewal.
   ///
   /// @param name the CA's name, at most 50 characters
   /// @param own the CA's Secret, or empty if it does not exist
-  /// @param witnesses Secrets whose bundles include this CA. If the CA's Secret was lost, its
+  /// @param trustingSecrets Secrets whose bundles include this CA. If the CA's Secret was lost, its
   ///     certificates are recovered from them.
   /// @param trustDelay how long a new CA is trusted before it replaces existing certificates
   static Authority of(
       String name,
       Optional<SecretView> own,
-      List<SecretView> witnesses,
+      List<SecretView> trustingSecrets,
       Duration trustDelay,
       Instant now) {
     KeyedCertificate signer =
         own.flatMap(SecretView::keyed)
-            .filter(present -> !isOld(present.certificate(), now))
+            .filter(present -> !isDueForRenewal(present.certificate(), now))
             .orElseGet(() ->
                 // The timestamp gives successive CAs distinct names. X.509 limits a CN to 64
                 // characters.
-                Issuer.authority(
+                Issuer.createCa(
                     "CN=%s %d".formatted(name, now.getEpochSecond()),
                     now.minus(SKEW),
                     now.plus(LIFETIME)));
-    boolean others = now.isBefore(since(signer).plus(trustDelay.multipliedBy(2)));
+    boolean keepPrevious = now.isBefore(createdAt(signer).plus(trustDelay.multipliedBy(2)));
     List<X509Certificate> trusted =
         Stream.concat(
                 Stream.of(signer.certificate()),
-                others
-                    ? own.map(List::of).orElse(witnesses).stream()
+                keepPrevious
+                    ? own.map(List::of).orElse(trustingSecrets).stream()
                         .flatMap(secret -> secret.trusted().stream())
-                        .filter(one -> own.isPresent() || isCalled(name, one))
+                        .filter(one -> own.isPresent() || hasName(name, one))
                     : Stream.empty())
             .filter(one -> one.getNotAfter().toInstant().isAfter(now))
             .distinct()
@@ -67,50 +67,51 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
   }
 
   /// Whether this is a current or previous certificate of the operator's CA with this name.
-  static boolean isCalled(String name, X509Certificate certificate) {
+  static boolean hasName(String name, X509Certificate certificate) {
     return certificate.getSubjectX500Principal().getName().startsWith("CN=" + name + " ");
   }
 
   /// Whether less than a third of the certificate's lifetime remains.
-  static boolean isOld(X509Certificate certificate, Instant now) {
-    return !now.isBefore(lastPart(certificate, 3));
+  static boolean isDueForRenewal(X509Certificate certificate, Instant now) {
+    return !now.isBefore(startOfFinalFraction(certificate, 3));
   }
 
   /// The time from which a certificate is replaced even if the new CA may not be trusted everywhere
   /// yet. It is a twelfth of the lifetime before expiry, but at most 10 days.
-  static Instant lastMoment(X509Certificate certificate) {
+  static Instant renewalDeadline(X509Certificate certificate) {
     return Collections.max(
         List.of(
-            lastPart(certificate, 12), certificate.getNotAfter().toInstant().minus(LAST_MOMENT)));
+            startOfFinalFraction(certificate, 12),
+            certificate.getNotAfter().toInstant().minus(URGENT_RENEWAL_WINDOW_MAX)));
   }
 
-  private static Instant lastPart(X509Certificate certificate, int parts) {
+  private static Instant startOfFinalFraction(X509Certificate certificate, int parts) {
     Instant end = certificate.getNotAfter().toInstant();
     return end.minus(
         Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(parts));
   }
 
-  private static Instant since(KeyedCertificate signer) {
+  private static Instant createdAt(KeyedCertificate signer) {
     return signer.certificate().getNotBefore().toInstant().plus(SKEW);
   }
 
   /// Whether the trust delay of the current CA has passed, or there is no previous CA.
-  boolean isKnown(Duration trustDelay, Instant now) {
-    return !now.isBefore(since(signer).plus(trustDelay)) || trusted.size() == 1;
+  boolean isTrustEstablished(Duration trustDelay, Instant now) {
+    return !now.isBefore(createdAt(signer).plus(trustDelay)) || trusted.size() == 1;
   }
 
   /// Whether the current CA issued the certificate.
   boolean hasSigned(X509Certificate certificate) {
-    return isFrom(certificate, signer.certificate());
+    return isIssuedBy(certificate, signer.certificate());
   }
 
   /// Whether the current CA or a still trusted previous one issued the certificate.
-  boolean vouchesFor(X509Certificate certificate) {
-    return trusted.stream().anyMatch(one -> isFrom(certificate, one));
+  boolean trustsIssuerOf(X509Certificate certificate) {
+    return trusted.stream().anyMatch(one -> isIssuedBy(certificate, one));
   }
 
-  private static boolean isFrom(X509Certificate certificate, X509Certificate authority) {
-    return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
+  private static boolean isIssuedBy(X509Certificate certificate, X509Certificate ca) {
+    return certificate.getIssuerX500Principal().equals(ca.getSubjectX500Principal());
   }
 
   /// The trusted CA certificates as PEM.

@@ -33,8 +33,9 @@ public record CertificateProfile(List<String> hosts, List<String> required, Set<
             .toList();
     if (plane == Plane.PEER) {
       return new CertificateProfile(
-          withSite(view, members, SiteUrls.PODS_MAX),
-          withSite(view, List.of(names.peerHost(), names.host("*")), view.spec().wantedReplicas()),
+          withSiteHosts(view, members, SiteUrls.PODS_MAX),
+          withSiteHosts(
+              view, List.of(names.peerHost(), names.host("*")), view.spec().wantedReplicas()),
           Set.of(Usage.values()));
     }
     List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1"));
@@ -49,13 +50,13 @@ public record CertificateProfile(List<String> hosts, List<String> required, Set<
 
   /// Adds the host names that other sites verify, for the given number of pods. A member's old host
   /// name is kept until its peer URL has changed.
-  private static List<String> withSite(ClusterView view, List<String> hosts, int pods) {
+  private static List<String> withSiteHosts(ClusterView view, List<String> hosts, int pods) {
     if (view.site().isEmpty()) {
       return hosts;
     }
     Stream<String> routable =
         Stream.concat(
-                view.names().pods(pods).stream().map(pod -> SiteUrls.wanted(view, pod)),
+                view.names().pods(pods).stream().map(pod -> SiteUrls.desiredUrl(view, pod)),
                 Sites.localMembers(view).stream().map(SitesStatus.Member::peerURL))
             .flatMap(url -> SiteUrls.parse(url).stream())
             .map(Endpoint::host)

@@ -39,16 +39,15 @@ public final class Certificates {
 
   private final ClusterView view;
   private final Duration trustDelay;
-  private final Authority members;
-  private final Authority clients;
+  private final Authority memberCa;
+  private final Authority clientCa;
 
   private Certificates(ClusterView view) {
     ClusterNames names = view.names();
     this.view = view;
     this.trustDelay = trustDelay(view);
-    this.members =
-        authority(names.memberAuthoritySecret(), names.clientSecret(), names.peerSecret());
-    this.clients = authority(names.clientAuthoritySecret(), names.serverSecret());
+    this.memberCa = desiredCa(names.memberCaSecret(), names.clientSecret(), names.peerSecret());
+    this.clientCa = desiredCa(names.clientCaSecret(), names.serverSecret());
   }
 
   private static Duration trustDelay(ClusterView view) {
@@ -56,23 +55,23 @@ public final class Certificates {
     return Durations.of(tls.authorityTrustDelay(), TRUST_DELAY);
   }
 
-  private Authority authority(String secret, String... witnesses) {
+  private Authority desiredCa(String secret, String... trustingSecrets) {
     return Authority.of(
         secret,
-        present(secret),
-        Stream.of(witnesses).flatMap(name -> present(name).stream()).toList(),
+        existingSecret(secret),
+        Stream.of(trustingSecrets).flatMap(name -> existingSecret(name).stream()).toList(),
         trustDelay,
         view.now());
   }
 
-  private Optional<SecretView> present(String secret) {
+  private Optional<SecretView> existingSecret(String secret) {
     return Optional.ofNullable(view.secrets().get(secret));
   }
 
   /// The desired Secrets by name. The map is empty if the cluster has no TLS, or if a required
   /// Secret is unreadable or not owned by the cluster.
   public static SortedMap<String, SecretView> desired(ClusterView view) {
-    if (!areUsed(view) || isObstructed(view)) {
+    if (!areNeeded(view) || isBlocked(view)) {
       return new TreeMap<>();
     }
     return new Certificates(view).secrets();
@@ -80,46 +79,48 @@ public final class Certificates {
 
   /// Whether the cluster needs certificates. After `spec.tls` is removed, existing ones are needed
   /// until the members stop accepting TLS.
-  private static boolean areUsed(ClusterView view) {
+  private static boolean areNeeded(ClusterView view) {
     return view.spec().tls() != null
-        || (!view.secrets().isEmpty() && Encryption.wanted(view).takesTls());
+        || (!view.secrets().isEmpty() && Encryption.wanted(view).acceptsTls());
   }
 
   /// Whether a required Secret is unreadable or not owned by the cluster, which makes the others
   /// useless. A user's Secret does not count, because it affects only that user.
-  private static boolean isObstructed(ClusterView view) {
-    return view.unreadable().keySet().stream().anyMatch(key -> isNeeded(view, key))
+  private static boolean isBlocked(ClusterView view) {
+    return view.unreadable().keySet().stream().anyMatch(key -> isRequiredSecret(view, key))
         || view.objects().stream()
-            .filter(object -> isNeeded(view, object.key()))
+            .filter(object -> isRequiredSecret(view, object.key()))
             .anyMatch(view::isForeign);
   }
 
-  private static boolean isNeeded(ClusterView view, ObjectView.Key object) {
+  private static boolean isRequiredSecret(ClusterView view, ObjectView.Key object) {
     return object.kind().equals("Secret") && !view.names().isOptional(object);
   }
 
   private SortedMap<String, SecretView> secrets() {
     ClusterNames names = view.names();
     SortedMap<String, SecretView> desired = new TreeMap<>();
-    desired.put(names.memberAuthoritySecret(), members.content());
-    desired.put(names.clientAuthoritySecret(), clients.content());
+    desired.put(names.memberCaSecret(), memberCa.content());
+    desired.put(names.clientCaSecret(), clientCa.content());
     boolean stored =
         desired.entrySet().stream()
-            .allMatch(entry -> present(entry.getKey()).equals(Optional.of(entry.getValue())));
+            .allMatch(
+                entry -> existingSecret(entry.getKey()).equals(Optional.of(entry.getValue())));
     if (stored) {
       memberCertificate(Plane.PEER)
           .ifPresent(peer ->
               desired.put(
-                  names.peerSecret(), complete(peer.shown(), peer.issuers(), peer.entries())));
+                  names.peerSecret(),
+                  assembleSecret(peer.presented(), peer.issuers(), peer.entries())));
       memberCertificate(Plane.SERVER)
           .ifPresent(server -> {
             desired.put(
                 names.serverSecret(),
-                complete(server.shown(), clientAuthorities(), server.entries()));
-            putClients(desired, server.issuers());
+                assembleSecret(server.presented(), clientCaBundle(), server.entries()));
+            putClientSecrets(desired, server.issuers());
           });
     }
-    desired.replaceAll((name, content) -> SiteTrust.extend(view, name, content));
+    desired.replaceAll((name, content) -> SiteTrust.withRemoteCas(view, name, content));
     return desired;
   }
 
@@ -128,87 +129,93 @@ public final class Certificates {
   /// @param issuers the CAs that verifiers of the certificate must trust, as PEM
   /// @param entries the stored state of a [Rollover]; empty while only the operator's CA is
   ///     involved
-  private record MemberCertificate(SecretView shown, String issuers, Map<String, String> entries) {}
+  private record MemberCertificate(
+      SecretView presented, String issuers, Map<String, String> entries) {}
 
   /// Returns empty if the configured source has never provided a usable certificate.
   private Optional<MemberCertificate> memberCertificate(Plane plane) {
     String secret = plane.mountedSecret(view.names());
     if (plane.source(view.spec()).isPresent()) {
-      return rolledOver(plane, ProvidedCertificates.usable(view, plane));
+      return advanceRollover(plane, ProvidedCertificates.usableSecret(view, plane));
     }
     CertificateProfile profile = CertificateProfile.of(view, plane);
-    SecretView own = signed(secret, members, template(owner(), profile.hosts(), profile.usages()));
+    SecretView own =
+        keepOrIssue(
+            secret, memberCa, template(anonymousSubject(), profile.hosts(), profile.usages()));
     boolean returning =
-        present(secret)
-            .flatMap(Rollover::in)
-            .filter(found -> !members.trusted().containsAll(found.trusted()))
+        existingSecret(secret)
+            .flatMap(Rollover::fromSecret)
+            .filter(found -> !memberCa.trusted().containsAll(found.trusted()))
             .isPresent();
     return returning
-        ? rolledOver(plane, Optional.of(complete(own, members.bundle(), Map.of())))
-        : Optional.of(new MemberCertificate(own, members.bundle(), Map.of()));
+        ? advanceRollover(plane, Optional.of(assembleSecret(own, memberCa.bundle(), Map.of())))
+        : Optional.of(new MemberCertificate(own, memberCa.bundle(), Map.of()));
   }
 
   /// @param wanted the certificate to move to, or empty to keep the current one
-  private Optional<MemberCertificate> rolledOver(Plane plane, Optional<SecretView> wanted) {
+  private Optional<MemberCertificate> advanceRollover(Plane plane, Optional<SecretView> wanted) {
     ClusterNames names = view.names();
     List<X509Certificate> published =
         trustedBy(plane == Plane.SERVER ? names.clientSecret() : names.peerSecret());
-    return present(plane.mountedSecret(names))
-        .filter(there -> there.keyed().isPresent())
-        .map(
-            there -> Rollover.in(there).orElseGet(() -> Rollover.settled(there, members.trusted())))
+    return existingSecret(plane.mountedSecret(names))
+        .filter(existing -> existing.keyed().isPresent())
+        .map(existing ->
+            Rollover.fromSecret(existing)
+                .orElseGet(() -> Rollover.settled(existing, memberCa.trusted())))
         .map(state ->
             wanted
-                .map(next -> state.towards(next, published, trustDelay, view.now()))
+                .map(next -> state.advanceTo(next, published, trustDelay, view.now()))
                 .orElse(state))
         .or(() -> wanted.map(first -> Rollover.settled(first, first.trusted())))
         .map(state ->
-            new MemberCertificate(state.shown(), Chains.pem(state.trusted()), state.entries()));
+            new MemberCertificate(state.presented(), Chains.pem(state.trusted()), state.entries()));
   }
 
   private List<X509Certificate> trustedBy(String secret) {
-    return present(secret).map(SiteTrust::own).orElse(List.of());
+    return existingSecret(secret).map(SiteTrust::localCas).orElse(List.of());
   }
 
   /// The CA bundle that verifies clients: the operator's client CA plus the user's CAs. While the
   /// user's Secret is unusable, its last known CAs are kept.
-  private String clientAuthorities() {
+  private String clientCaBundle() {
     ClusterNames names = view.names();
     List<X509Certificate> more =
-        ProvidedCertificates.clientAuthorities(view)
+        ProvidedCertificates.clientCas(view)
             .orElseGet(() ->
                 trustedBy(names.serverSecret()).stream()
-                    .filter(one -> !Authority.isCalled(names.clientAuthoritySecret(), one))
+                    .filter(one -> !Authority.hasName(names.clientCaSecret(), one))
                     .toList());
-    return clients.bundle() + Chains.pem(more);
+    return clientCa.bundle() + Chains.pem(more);
   }
 
   /// @param issuers the CAs of the members' server certificate, as PEM
-  private void putClients(Map<String, SecretView> desired, String issuers) {
+  private void putClientSecrets(Map<String, SecretView> desired, String issuers) {
     ClusterNames names = view.names();
-    desired.put(names.clientSecret(), client(names.clientSecret(), owner(), issuers, Map.of()));
+    desired.put(
+        names.clientSecret(),
+        clientSecret(names.clientSecret(), anonymousSubject(), issuers, Map.of()));
     desired.put(
         names.operatorSecret(),
-        client(names.operatorSecret(), "CN=" + UserSpec.ROOT, issuers, Map.of()));
+        clientSecret(names.operatorSecret(), "CN=" + UserSpec.ROOT, issuers, Map.of()));
     for (UserSpec user : view.spec().wantedUsers()) {
       String secret = names.userSecret(user.name());
-      String subject = user.hasPassword() ? owner() : "CN=" + user.name();
-      Logins.entries(view, user)
-          .ifPresent(login -> desired.put(secret, client(secret, subject, issuers, login)));
+      String subject = user.hasPassword() ? anonymousSubject() : "CN=" + user.name();
+      Logins.secretEntries(view, user)
+          .ifPresent(login -> desired.put(secret, clientSecret(secret, subject, issuers, login)));
     }
   }
 
-  private SecretView client(
+  private SecretView clientSecret(
       String secret, String subject, String issuers, Map<String, String> login) {
-    return complete(
-        signed(secret, clients, template(subject, List.of(), Set.of(Usage.CLIENT))),
+    return assembleSecret(
+        keepOrIssue(secret, clientCa, template(subject, List.of(), Set.of(Usage.CLIENT))),
         issuers,
         login);
   }
 
   /// A subject without a common name. The store would treat a common name as a username, and reject
   /// clients that log in with a password.
-  private String owner() {
+  private String anonymousSubject() {
     return "O=" + view.names().name();
   }
 
@@ -219,33 +226,38 @@ public final class Certificates {
   }
 
   /// Returns the Secret's certificate and key if they can be kept, and otherwise issues new ones.
-  private SecretView signed(String secret, Authority signer, CertificateTemplate template) {
-    return present(secret)
-        .filter(
-            there -> there.keyed().filter(keyed -> mayStay(keyed, signer, template)).isPresent())
+  private SecretView keepOrIssue(String secret, Authority signer, CertificateTemplate template) {
+    return existingSecret(secret)
+        .filter(existing ->
+            existing.keyed().filter(keyed -> canKeep(keyed, signer, template)).isPresent())
         .orElseGet(() -> {
-          KeyedCertificate made = Issuer.issue(signer.signer(), template);
-          return new SecretView(made.certificatePem(), made.keyPem(), signer.bundle());
+          KeyedCertificate issued = Issuer.issue(signer.signer(), template);
+          return new SecretView(issued.certificatePem(), issued.keyPem(), signer.bundle());
         });
   }
 
-  private static SecretView complete(SecretView shown, String trusted, Map<String, String> more) {
+  private static SecretView assembleSecret(
+      SecretView presented, String trusted, Map<String, String> more) {
     SecretView complete =
-        new SecretView(shown.entry(SecretView.CERTIFICATE), shown.entry(SecretView.KEY), trusted)
+        new SecretView(
+                presented.entry(SecretView.CERTIFICATE), presented.entry(SecretView.KEY), trusted)
             .with(more);
     // Reuse the existing instance if nothing changed, so that it is not parsed again.
-    return shown.equals(complete) ? shown : complete;
+    return presented.equals(complete) ? presented : complete;
   }
 
-  private boolean mayStay(KeyedCertificate there, Authority signer, CertificateTemplate template) {
+  private boolean canKeep(
+      KeyedCertificate existing, Authority signer, CertificateTemplate template) {
     Instant now = view.now();
-    if (!signer.vouchesFor(there.certificate()) || !template.describes(there.certificate())) {
+    if (!signer.trustsIssuerOf(existing.certificate())
+        || !template.matches(existing.certificate())) {
       return false;
     }
     boolean fresh =
-        signer.hasSigned(there.certificate()) && !Authority.isOld(there.certificate(), now);
-    boolean urgent = !now.isBefore(Authority.lastMoment(there.certificate()));
-    return fresh || (!signer.isKnown(trustDelay, now) && !urgent);
+        signer.hasSigned(existing.certificate())
+            && !Authority.isDueForRenewal(existing.certificate(), now);
+    boolean urgent = !now.isBefore(Authority.renewalDeadline(existing.certificate()));
+    return fresh || (!signer.isTrustEstablished(trustDelay, now) && !urgent);
   }
 
   /// The earliest time at which the members switch to a certificate that is waiting for its CA's
@@ -253,8 +265,10 @@ public final class Certificates {
   public static Optional<Instant> nextRollover(ClusterView view) {
     return Stream.of(Plane.values())
         .flatMap(plane -> Stream.ofNullable(view.secrets().get(plane.mountedSecret(view.names()))))
-        .flatMap(
-            secret -> Rollover.in(secret).flatMap(state -> state.due(trustDelay(view))).stream())
+        .flatMap(secret ->
+            Rollover.fromSecret(secret)
+                .flatMap(state -> state.switchTime(trustDelay(view)))
+                .stream())
         .min(Comparator.naturalOrder());
   }
 
@@ -264,13 +278,14 @@ public final class Certificates {
         .source(view.spec())
         .map(_ -> view.secrets().get(plane.mountedSecret(view.names())))
         .flatMap(SecretView::keyed)
-        .filter(shown -> !view.now().isBefore(Authority.lastMoment(shown.certificate())))
+        .filter(
+            presented -> !view.now().isBefore(Authority.renewalDeadline(presented.certificate())))
         .isPresent();
   }
 
   /// The Secrets that still have to be created, excluding those of users.
-  public static List<String> missing(ClusterView view) {
-    return areUsed(view)
+  public static List<String> missingSecrets(ClusterView view) {
+    return areNeeded(view)
         ? view.names().secrets().stream()
             .filter(name -> !view.secrets().containsKey(name) || isForeign(view, name))
             .toList()
@@ -278,7 +293,7 @@ public final class Certificates {
   }
 
   /// The earliest expiry of the certificates in use, or empty if there are none.
-  public static Optional<Instant> end(ClusterView view) {
+  public static Optional<Instant> earliestExpiry(ClusterView view) {
     return view.secrets().values().stream()
         .flatMap(secret -> secret.keyed().stream())
         .map(keyed -> keyed.certificate().getNotAfter().toInstant())
@@ -292,7 +307,7 @@ public final class Certificates {
   }
 
   /// When the first of the operator's own certificates expires, if it has expired or will soon because renewal is paused.
-  public static Optional<Instant> unrenewed(ClusterView view) {
+  public static Optional<Instant> overdueExpiry(ClusterView view) {
     boolean paused = view.spec().changesStopped();
     return view.secrets().entrySet().stream()
         .filter(secret -> !isForeign(view, secret.getKey()))
@@ -302,7 +317,7 @@ public final class Certificates {
             !view.now()
                 .isBefore(
                     paused
-                        ? Authority.lastMoment(certificate)
+                        ? Authority.renewalDeadline(certificate)
                         : certificate.getNotAfter().toInstant()))
         .map(certificate -> certificate.getNotAfter().toInstant())
         .min(Comparator.naturalOrder());

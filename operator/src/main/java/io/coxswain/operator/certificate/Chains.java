@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 final class Chains {
   private Chains() {}
 
-  /// Whether the Secret's certificate chains to one of `authorities`, using the intermediates in
+  /// Whether the Secret's certificate chains to one of `roots`, using the intermediates in
   /// its `tls.crt`.
-  static boolean isTrusted(SecretView shown, List<X509Certificate> authorities, Instant now) {
-    List<X509Certificate> chain = shown.certificates(SecretView.CERTIFICATE);
+  static boolean isTrusted(SecretView secret, List<X509Certificate> roots, Instant now) {
+    List<X509Certificate> chain = secret.certificates(SecretView.CERTIFICATE);
     if (chain.isEmpty()) {
       return false;
     }
@@ -32,7 +32,7 @@ final class Chains {
     try {
       PKIXBuilderParameters search =
           new PKIXBuilderParameters(
-              authorities.stream()
+              roots.stream()
                   // Skip expired roots, which Go rejects although Java accepts them.
                   .filter(one -> one.getNotAfter().toInstant().isAfter(now))
                   .map(one -> new TrustAnchor(one, null))

@@ -32,8 +32,7 @@ public final class ProvidedCertificates {
   /// The first problem of any source, or empty if there is none. Problems that the user must fix
   /// take precedence over pending ones.
   public static Optional<Problem> problem(ClusterView view) {
-    return Stream.of(
-            problem(view, Plane.SERVER), problem(view, Plane.PEER), clientAuthoritiesProblem(view))
+    return Stream.of(problem(view, Plane.SERVER), problem(view, Plane.PEER), clientCaProblem(view))
         .flatMap(Optional::stream)
         .min(Comparator.comparing(Problem::pending));
   }
@@ -45,18 +44,20 @@ public final class ProvidedCertificates {
         .flatMap(name ->
             plane
                 .issuer(view.spec())
-                .flatMap(_ -> notIssued(view, name))
+                .flatMap(_ -> pendingReason(view, name))
                 .map(why -> new Problem("%s: Certificate %s %s".formatted(field, name, why), true))
                 .or(() ->
                     check(
                         view,
                         field,
                         name,
-                        secret -> flaw(secret, CertificateProfile.of(view, plane), view.now()))));
+                        secret ->
+                            checkCertificate(
+                                secret, CertificateProfile.of(view, plane), view.now()))));
   }
 
   /// The source Secret for this plane, or empty if none is configured or it is unusable.
-  static Optional<SecretView> usable(ClusterView view, Plane plane) {
+  static Optional<SecretView> usableSecret(ClusterView view, Plane plane) {
     return plane
         .sourceSecret(view.names(), view.spec())
         .filter(_ -> problem(view, plane).isEmpty())
@@ -65,29 +66,29 @@ public final class ProvidedCertificates {
 
   /// The additional client CAs of `spec.tls.clientCASecretName`. The Optional is empty if that
   /// Secret is unusable.
-  static Optional<List<X509Certificate>> clientAuthorities(ClusterView view) {
-    return clientAuthoritiesProblem(view).isPresent()
+  static Optional<List<X509Certificate>> clientCas(ClusterView view) {
+    return clientCaProblem(view).isPresent()
         ? Optional.empty()
         : Optional.of(
-            clientAuthoritiesSecret(view)
+            clientCaSecretName(view)
                 .map(view.sources().secrets()::get)
                 .map(SecretView::trusted)
                 .orElse(List.of()));
   }
 
-  private static Optional<String> clientAuthoritiesSecret(ClusterView view) {
+  private static Optional<String> clientCaSecretName(ClusterView view) {
     return Optional.ofNullable(view.spec().tls()).map(TlsSpec::clientCASecretName);
   }
 
-  private static Optional<Problem> clientAuthoritiesProblem(ClusterView view) {
-    return clientAuthoritiesSecret(view)
+  private static Optional<Problem> clientCaProblem(ClusterView view) {
+    return clientCaSecretName(view)
         .flatMap(name ->
-            check(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::noAuthority));
+            check(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::checkCaPresent));
   }
 
   /// Why cert-manager's Certificate is not ready, if it is not. Until it is ready, its Secret may
   /// be left over from a previous issuer or cluster.
-  private static Optional<String> notIssued(ClusterView view, String name) {
+  private static Optional<String> pendingReason(ClusterView view, String name) {
     ObjectView.Key key = new ObjectView.Key(CertificateSources.CERTIFICATE_KIND, name);
     if (view.objects().stream().noneMatch(object -> object.key().equals(key))) {
       return Optional.of(
@@ -116,7 +117,8 @@ public final class ProvidedCertificates {
     return flaw.map(found -> new Problem("%s: Secret %s %s".formatted(field, name, found), false));
   }
 
-  private static Optional<String> flaw(SecretView secret, CertificateProfile profile, Instant now) {
+  private static Optional<String> checkCertificate(
+      SecretView secret, CertificateProfile profile, Instant now) {
     Optional<KeyedCertificate> keyed = secret.keyed();
     if (keyed.isEmpty()) {
       return Optional.of(
@@ -134,32 +136,34 @@ public final class ProvidedCertificates {
             .filter(usage -> !usage.isAllowedBy(leaf))
             .map(Usage::label)
             .toList();
-    return unless(
+    return errorUnless(
             secret.keyMatches(),
             "has a tls.key that does not match the first certificate in tls.crt")
-        .or(() -> unless(!now.isBefore(from), "has a certificate that is not valid before " + from))
-        .or(() -> unless(now.isBefore(until), "has a certificate that expired at " + until))
         .or(() ->
-            unless(
+            errorUnless(!now.isBefore(from), "has a certificate that is not valid before " + from))
+        .or(() -> errorUnless(now.isBefore(until), "has a certificate that expired at " + until))
+        .or(() ->
+            errorUnless(
                 names.isEmpty(),
                 "has a certificate that lacks the DNS names " + String.join(", ", names)))
         .or(() ->
-            unless(
+            errorUnless(
                 usages.isEmpty(),
                 "has a certificate that lacks the usage " + String.join(", ", usages)))
-        .or(() -> noAuthority(secret))
+        .or(() -> checkCaPresent(secret))
         .or(() ->
-            unless(
+            errorUnless(
                 Chains.isTrusted(secret, secret.trusted(), now),
                 "has a certificate that is not signed by a valid CA in ca.crt; append any"
                     + " intermediate certificates to tls.crt"));
   }
 
-  private static Optional<String> noAuthority(SecretView secret) {
-    return unless(!secret.trusted().isEmpty(), "must contain the CA certificate in ca.crt, as PEM");
+  private static Optional<String> checkCaPresent(SecretView secret) {
+    return errorUnless(
+        !secret.trusted().isEmpty(), "must contain the CA certificate in ca.crt, as PEM");
   }
 
-  private static Optional<String> unless(boolean holds, String flaw) {
-    return holds ? Optional.empty() : Optional.of(flaw);
+  private static Optional<String> errorUnless(boolean valid, String flaw) {
+    return valid ? Optional.empty() : Optional.of(flaw);
   }
 }

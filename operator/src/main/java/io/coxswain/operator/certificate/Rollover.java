@@ -16,12 +16,12 @@ import java.util.Optional;
 /// a second delay the old CA is removed. The state is stored in the certificate's Secret, so both
 /// change atomically.
 ///
-/// @param shown holds the certificate and key that the members present
+/// @param presented holds the certificate and key that the members present
 /// @param established the CAs whose trust delay has passed
 /// @param announced the CAs that are trusted, but are still within their trust delay
 /// @param since when a CA was last announced, or the certificate last moved to another CA
 record Rollover(
-    SecretView shown,
+    SecretView presented,
     List<X509Certificate> established,
     List<X509Certificate> announced,
     Instant since) {
@@ -30,12 +30,12 @@ record Rollover(
   private static final String SINCE = "issuers-changed";
 
   /// The state in which no rotation is in progress.
-  static Rollover settled(SecretView shown, List<X509Certificate> authorities) {
-    return new Rollover(shown, authorities, List.of(), Instant.EPOCH);
+  static Rollover settled(SecretView presented, List<X509Certificate> roots) {
+    return new Rollover(presented, roots, List.of(), Instant.EPOCH);
   }
 
   /// Reads the state from a Secret. Returns empty if it is absent or invalid.
-  static Optional<Rollover> in(SecretView secret) {
+  static Optional<Rollover> fromSecret(SecretView secret) {
     if (!secret.data().containsKey(SINCE) || secret.keyed().isEmpty()) {
       return Optional.empty();
     }
@@ -70,43 +70,46 @@ record Rollover(
   ///
   /// @param wanted the target: a valid certificate, its key, and its CAs in `ca.crt`
   /// @param published the CAs that the verifiers' Secrets already contain
-  Rollover towards(
+  Rollover advanceTo(
       SecretView wanted, List<X509Certificate> published, Duration delay, Instant now) {
     List<X509Certificate> unknown =
         wanted.trusted().stream().filter(one -> !established.contains(one)).toList();
     if (!announced.containsAll(unknown)) {
-      return new Rollover(shown, established, unknown, now);
+      return new Rollover(presented, established, unknown, now);
     }
     boolean waited = !now.isBefore(since.plus(delay));
     if (!unknown.isEmpty() && published.containsAll(unknown) && (waited || isUrgent(now))) {
       return new Rollover(wanted, Chains.union(established, unknown), List.of(), now);
     }
-    if (shown.keyed().equals(wanted.keyed())) {
+    if (presented.keyed().equals(wanted.keyed())) {
       return new Rollover(
           wanted, waited && unknown.isEmpty() ? wanted.trusted() : established, unknown, since);
     }
     if (!Chains.isTrusted(wanted, established, now)) {
-      return new Rollover(shown, established, unknown, since);
+      return new Rollover(presented, established, unknown, since);
     }
     // A renewal by the same CA does not restart the delay, or frequent renewals would keep an old
     // CA trusted forever.
     return new Rollover(
-        wanted, established, unknown, Chains.isTrusted(shown, wanted.trusted(), now) ? since : now);
+        wanted,
+        established,
+        unknown,
+        Chains.isTrusted(presented, wanted.trusted(), now) ? since : now);
   }
 
   /// The latest time at which the members switch to the announced CA's certificate, or empty if no
   /// CA is announced.
-  Optional<Instant> due(Duration delay) {
+  Optional<Instant> switchTime(Duration delay) {
     return announced.isEmpty()
         ? Optional.empty()
-        : Optional.of(Collections.min(List.of(since.plus(delay), lastMoment())));
+        : Optional.of(Collections.min(List.of(since.plus(delay), renewalDeadline())));
   }
 
   private boolean isUrgent(Instant now) {
-    return !now.isBefore(lastMoment()) || !Chains.isTrusted(shown, established, now);
+    return !now.isBefore(renewalDeadline()) || !Chains.isTrusted(presented, established, now);
   }
 
-  private Instant lastMoment() {
-    return Authority.lastMoment(shown.keyed().orElseThrow().certificate());
+  private Instant renewalDeadline() {
+    return Authority.renewalDeadline(presented.keyed().orElseThrow().certificate());
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Trust between sites. Each site keeps its own CAs, publishes their certificates in the store, and adds those of the others to `ca.crt`.
 public final class SiteTrust {
   /// The entry of a Secret with this site's part of `ca.crt`.
-  private static final String OWN = "site-ca.crt";
+  private static final String LOCAL_CA_ENTRY = "site-ca.crt";
 
   private SiteTrust() {}
 
@@ -24,44 +24,49 @@ public final class SiteTrust {
   public static Optional<RegisteredSite.Builder> publish(
       ClusterView view, RegisteredSite.Builder site) {
     ClusterNames names = view.names();
-    site.setPeerCa(own(view, names.peerSecret()))
-        .setServerCa(own(view, names.clientSecret()))
-        .setClientCa(own(view, names.serverSecret()));
+    site.setPeerCa(localCas(view, names.peerSecret()))
+        .setServerCa(localCas(view, names.clientSecret()))
+        .setClientCa(localCas(view, names.serverSecret()));
     return Optional.of(site)
         .filter(_ ->
             Stream.of(site.getPeerCa(), site.getServerCa(), site.getClientCa())
                 .noneMatch(String::isEmpty));
   }
 
-  private static String own(ClusterView view, String secret) {
+  private static String localCas(ClusterView view, String secret) {
     return Optional.ofNullable(view.secrets().get(secret))
-        .map(found -> found.entry(OWN))
+        .map(found -> found.entry(LOCAL_CA_ENTRY))
         .orElse("");
   }
 
   /// The CAs in a Secret, without those of other sites.
-  static List<X509Certificate> own(SecretView secret) {
-    return secret.data().containsKey(OWN) ? secret.certificates(OWN) : secret.trusted();
+  static List<X509Certificate> localCas(SecretView secret) {
+    return secret.data().containsKey(LOCAL_CA_ENTRY)
+        ? secret.certificates(LOCAL_CA_ENTRY)
+        : secret.trusted();
   }
 
   /// Adds the other sites' CAs to the content of a Secret.
-  static SecretView extend(ClusterView view, String name, SecretView content) {
+  static SecretView withRemoteCas(ClusterView view, String name, SecretView content) {
     ClusterNames names = view.names();
     if (view.site().isEmpty()
-        || name.equals(names.memberAuthoritySecret())
-        || name.equals(names.clientAuthoritySecret())) {
+        || name.equals(names.memberCaSecret())
+        || name.equals(names.clientCaSecret())) {
       return content;
     }
     return content.with(
         Map.of(
-            OWN, content.entry(SecretView.TRUSTED), SecretView.TRUSTED, all(view, name, content)));
+            LOCAL_CA_ENTRY,
+            content.entry(SecretView.TRUSTED),
+            SecretView.TRUSTED,
+            combinedBundle(view, name, content)));
   }
 
-  private static String all(ClusterView view, String name, SecretView content) {
+  private static String combinedBundle(ClusterView view, String name, SecretView content) {
     List<String> bundles =
         view.sites().record().stream()
             .flatMap(record -> record.sitesOtherThan(Sites.name(view)))
-            .map(site -> bundle(view.names(), name, site))
+            .map(site -> remoteBundle(view.names(), name, site))
             .toList();
     // Parsing is the largest cost of a reconcile, and the CAs rarely change.
     String joined = content.entry(SecretView.TRUSTED) + String.join("", bundles);
@@ -75,25 +80,25 @@ public final class SiteTrust {
             .toList();
     // A record that no quorum has confirmed may be outdated, so it can only add trust.
     List<X509Certificate> others =
-        Sites.current(view).isPresent()
+        Sites.confirmedRecord(view).isPresent()
             ? published
-            : Chains.union(trustedBefore(view, name), published);
+            : Chains.union(existingRemoteCas(view, name), published);
     return Chains.pem(Chains.union(content.trusted(), others));
   }
 
   /// The other site's CAs that this Secret must trust: peer CAs for the peer Secret, client CAs for
   /// the server Secret, and server CAs for a client's Secret.
-  private static String bundle(ClusterNames names, String secret, RegisteredSite site) {
+  private static String remoteBundle(ClusterNames names, String secret, RegisteredSite site) {
     if (secret.equals(names.peerSecret())) {
       return site.getPeerCa();
     }
     return secret.equals(names.serverSecret()) ? site.getClientCa() : site.getServerCa();
   }
 
-  private static List<X509Certificate> trustedBefore(ClusterView view, String name) {
+  private static List<X509Certificate> existingRemoteCas(ClusterView view, String name) {
     SecretView secret = view.secrets().get(name);
     return secret == null
         ? List.of()
-        : secret.trusted().stream().filter(Predicate.not(own(secret)::contains)).toList();
+        : secret.trusted().stream().filter(Predicate.not(localCas(secret)::contains)).toList();
   }
 }

@@ -25,7 +25,7 @@ final class BackupMirror {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMirror.class);
 
   private final KubernetesWriter kubernetes;
-  private final AtomicReference<String> told = new AtomicReference<>("");
+  private final AtomicReference<String> lastLoggedError = new AtomicReference<>("");
 
   BackupMirror(KubernetesWriter kubernetes) {
     this.kubernetes = kubernetes;
@@ -38,7 +38,7 @@ final class BackupMirror {
         || view.specFields().anyPruned()) {
       return false;
     }
-    BackupRecords changes = BackupRecords.of(view, BackupReadyCheck.trouble(view));
+    BackupRecords changes = BackupRecords.of(view, BackupReadyCheck.problem(view));
     Backups.agent(view)
         .filter(agent -> agent.report().isPresent())
         .flatMap(agent -> agent.pod().address())
@@ -49,18 +49,18 @@ final class BackupMirror {
                     uid -> AuxiliaryClient.request(address, AuxiliaryAccess.token(view), uid)));
     changes
         .create()
-        .forEach(
-            (name, id) -> attempt(() -> kubernetes.createPlain(scheduled(view.names(), name, id))));
+        .forEach((name, id) ->
+            attempt(() -> kubernetes.createObject(newScheduledBackup(view.names(), name, id))));
     changes.update().forEach(this::write);
     changes.delete().forEach(backup -> attempt(() -> kubernetes.delete(backup)));
-    return changes.writes();
+    return changes.hasWrites();
   }
 
   void write(BackupView backup, StoreBackupStatus status) {
     attempt(() -> kubernetes.writeStatus(backup, status));
   }
 
-  static StoreBackup scheduled(ClusterNames cluster, String name, String id) {
+  static StoreBackup newScheduledBackup(ClusterNames cluster, String name, String id) {
     StoreBackup backup = new StoreBackup();
     backup.setMetadata(
         new ObjectMetaBuilder()
@@ -77,9 +77,9 @@ final class BackupMirror {
     try {
       write.run();
     } catch (KubernetesClientException refusal) {
-      String words = ApiErrors.describe(refusal);
-      if (!ApiErrors.isOutdated(refusal) && !words.equals(told.getAndSet(words))) {
-        LOG.atWarn().addKeyValue("reason", words).log("cannot write a StoreBackup");
+      String message = ApiErrors.describe(refusal);
+      if (!ApiErrors.isOutdated(refusal) && !message.equals(lastLoggedError.getAndSet(message))) {
+        LOG.atWarn().addKeyValue("reason", message).log("cannot write a StoreBackup");
       }
     }
   }

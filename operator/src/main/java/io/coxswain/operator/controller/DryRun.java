@@ -40,11 +40,11 @@ public final class DryRun {
               client,
               nodes,
               new MemberPoll(store, Thread::startVirtualThread, route),
-              Ownership.WORDS,
+              Ownership.FORMATS,
               Clock.systemUTC(),
               () -> 0,
               Platform.UPSTREAM);
-      return Forecast.of(observer.suppose(cluster), settings);
+      return Forecast.of(observer.observeAsIf(cluster), settings);
     }
   }
 }

@@ -17,25 +17,25 @@ import java.util.Optional;
 /// that no watch reports a change. Members are polled in every reconcile regardless.
 final class Freshness {
   /// No watch covers ServiceAccounts, and the watch of PVCs is optional.
-  private static final Duration AT_REST = Duration.ofMinutes(20);
+  private static final Duration IDLE_TTL = Duration.ofMinutes(20);
 
   /// A cluster that is waiting for its members is reconciled every second, and a live read takes a
   /// dozen API requests. Without caching, a thousand clusters starting together would starve the
   /// rest.
-  private static final Duration MEMBERS_AWAITED = Duration.ofSeconds(10);
+  private static final Duration WAITING_TTL = Duration.ofSeconds(10);
 
   /// Secrets are not watched, and external certificates can be renewed at any time.
-  private static final Duration WITH_SOURCES = Duration.ofMinutes(2);
+  private static final Duration EXTERNAL_CERTIFICATES_TTL = Duration.ofMinutes(2);
 
   private Freshness() {}
 
   /// @param status the status that the reconcile produced
-  static Duration of(ClusterView view, Decision decision, StoreClusterStatus status) {
+  static Duration cacheTtl(ClusterView view, Decision decision, StoreClusterStatus status) {
     if (decision instanceof Decision.Act || Sites.turn(view).isPresent() || !isSettled(view)) {
       return Duration.ZERO;
     }
-    Duration atRest = view.sources().secrets().isEmpty() ? AT_REST : WITH_SOURCES;
-    return decision instanceof Decision.Rest && isReady(status) ? atRest : MEMBERS_AWAITED;
+    Duration idleTtl = view.sources().secrets().isEmpty() ? IDLE_TTL : EXTERNAL_CERTIFICATES_TTL;
+    return decision instanceof Decision.Rest && isReady(status) ? idleTtl : WAITING_TTL;
   }
 
   /// Whether no unwatched change is expected. Such changes are Events that explain a missing pod,
@@ -44,7 +44,7 @@ final class Freshness {
     return !view.spec().wantedNetworkPolicy().wanted()
         && areHelpersSettled(view)
         && view.statefulSet().filter(set -> set.replicas() == view.pods().size()).isPresent()
-        && view.hindrances().isEmpty()
+        && view.podBlockers().isEmpty()
         && view.pods().values().stream().map(PodView::node).allMatch(Optional::isPresent)
         && view.volumes().values().stream().allMatch(Freshness::isSettled);
   }
@@ -55,7 +55,7 @@ final class Freshness {
         && view.helpers().of(AuxiliaryPod.RESTORE).findAny().isEmpty()
         && view.helpers().pods().stream().allMatch(helper -> helper.report().isPresent())
         && (view.spec().backup() == null
-            || Backups.rest(view).isPresent()
+            || Backups.suspensionReason(view).isPresent()
             || Backups.report(view).isPresent());
   }
 

@@ -29,9 +29,9 @@ final class HelperAdmission {
     this.client = client;
   }
 
-  Deployment fit(Deployment wanted) {
+  Deployment adapt(Deployment wanted) {
     PodTemplateSpec template =
-        fit(wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
+        adapt(wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
     PodTemplateSpec sized =
         EphemeralStorage.candidates(wanted, template).stream()
             .filter(candidate -> isAdmitted(wanted, candidate))
@@ -48,15 +48,15 @@ final class HelperAdmission {
       return true;
     } catch (KubernetesClientException failure) {
       return !PodAdmission.isDefinite(failure)
-          && present(wanted)
+          && currentTemplate(wanted)
               .map(EphemeralStorage::amounts)
               .equals(Optional.of(EphemeralStorage.amounts(candidate)));
     }
   }
 
-  Pod fit(Pod wanted) {
+  Pod adapt(Pod wanted) {
     PodTemplateSpec template =
-        fit(
+        adapt(
             wanted.getMetadata(),
             new PodTemplateSpec(wanted.getMetadata(), wanted.getSpec()),
             // If the dry runs are inconclusive, use a read-only root, which every policy accepts.
@@ -66,7 +66,7 @@ final class HelperAdmission {
 
   /// @param readOnlyInDoubt the fallback if the dry runs are inconclusive, for example under an
   ///     exhausted quota
-  private PodTemplateSpec fit(
+  private PodTemplateSpec adapt(
       ObjectMeta object, PodTemplateSpec wanted, BooleanSupplier readOnlyInDoubt) {
     if (!ScratchVolumes.usesWritableLayer(wanted.getSpec())) {
       return wanted;
@@ -81,12 +81,12 @@ final class HelperAdmission {
   }
 
   private boolean hasEmptyDir(Deployment wanted) {
-    return present(wanted)
+    return currentTemplate(wanted)
         .filter(pod -> !ScratchVolumes.usesWritableLayer(pod.getSpec()))
         .isPresent();
   }
 
-  private Optional<PodTemplateSpec> present(Deployment wanted) {
+  private Optional<PodTemplateSpec> currentTemplate(Deployment wanted) {
     return Optional.ofNullable(client.resource(wanted).get())
         .map(Deployment::getSpec)
         .map(DeploymentSpec::getTemplate);

@@ -69,7 +69,7 @@ final class KubernetesWriter {
 
   /// Adoption uses its own field manager, because an apply removes the fields that its manager set
   /// earlier and omits. This manager only ever sets ownership.
-  private static final PatchContext TAKE_OVER =
+  private static final PatchContext ADOPT =
       new PatchContext.Builder()
           .withPatchType(PatchType.SERVER_SIDE_APPLY)
           .withFieldManager(FIELD_MANAGER + "-adoption")
@@ -84,9 +84,9 @@ final class KubernetesWriter {
 
   /// Limits how many clusters apply their objects concurrently. At startup the operator reapplies
   /// all objects of all clusters, and most requests would time out if sent together.
-  private static final int APPLIED_AT_ONCE = 10;
+  private static final int CONCURRENT_APPLIES_MAX = 10;
 
-  private final ReadLimiter turns = new ReadLimiter(APPLIED_AT_ONCE);
+  private final ReadLimiter limiter = new ReadLimiter(CONCURRENT_APPLIES_MAX);
   private final KubernetesClient client;
   private final VolumeWriter volumes;
   private final HelperAdmission admission;
@@ -104,9 +104,9 @@ final class KubernetesWriter {
   /// The writes run concurrently, so one that is rejected or delayed by a webhook does not block
   /// the others.
   Applied apply(ClusterView view, DesiredObjects desired) {
-    return desired.isNothing()
+    return desired.isEmpty()
         ? new Applied(Map.of(), new RefusedObjects(view.unreadable()))
-        : turns.take(() -> write(view, desired));
+        : limiter.withPermit(() -> write(view, desired));
   }
 
   private Applied write(ClusterView view, DesiredObjects desired) {
@@ -115,20 +115,20 @@ final class KubernetesWriter {
     List<CompletableFuture<Void>> writes = new ArrayList<>();
     for (HasMetadata object : desired.apply()) {
       ObjectView.Key key = DesiredObjects.key(object);
-      writes.add(begin(key, () -> versions.put(key, apply(object)), refused));
+      writes.add(writeAsync(key, () -> versions.put(key, apply(object)), refused));
     }
     for (ObjectView surplus : desired.delete()) {
-      writes.add(begin(surplus.key(), () -> delete(view.names(), surplus), refused));
+      writes.add(writeAsync(surplus.key(), () -> delete(view.names(), surplus), refused));
     }
     for (VolumeMark mark : desired.marks()) {
       ObjectView.Key key = new ObjectView.Key("PersistentVolumeClaim", mark.volume().name());
-      writes.add(begin(key, () -> volumes.mark(view, mark), refused));
+      writes.add(writeAsync(key, () -> volumes.mark(view, mark), refused));
     }
     CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).join();
     return new Applied(versions, new RefusedObjects(refused));
   }
 
-  private static CompletableFuture<Void> begin(
+  private static CompletableFuture<Void> writeAsync(
       ObjectView.Key key, Runnable write, Map<ObjectView.Key, String> refused) {
     return CompletableFuture.runAsync(
         () -> attempt(key, write, refused), Thread::startVirtualThread);
@@ -155,10 +155,10 @@ final class KubernetesWriter {
             Optional.ofNullable(object.getMetadata().getAnnotations()).orElseGet(Map::of));
     annotations.put(Ownership.APPLIED_HASH_ANNOTATION, Fingerprint.of(object));
     object.getMetadata().setAnnotations(annotations);
-    PatchContext how = ConfigMaps.isTaken(object) ? TAKE_OVER : APPLY;
+    PatchContext how = ConfigMaps.isAdoptionPatch(object) ? ADOPT : APPLY;
     HasMetadata merged =
         object instanceof Deployment helper
-            ? admission.fit(helper)
+            ? admission.adapt(helper)
             : ServiceAccounts.merged(
                 object, account -> Optional.ofNullable(client.resource(account).get()));
     return client.resource(merged).patch(how).getMetadata().getResourceVersion();
@@ -170,12 +170,12 @@ final class KubernetesWriter {
   }
 
   void create(StatefulSet set) {
-    accept(client.resource(set).create());
+    acceptWebhookChanges(client.resource(set).create());
   }
 
   /// Creates an object, and fails if it already exists.
-  void createPlain(HasMetadata object) {
-    client.resource(object instanceof Pod helper ? admission.fit(helper) : object).create();
+  void createObject(HasMetadata object) {
+    client.resource(object instanceof Pod helper ? admission.adapt(helper) : object).create();
   }
 
   void delete(BackupView backup) {
@@ -183,26 +183,28 @@ final class KubernetesWriter {
         "/apis/coxswain.dev/v1alpha1/namespaces/%s/storebackups/%s"
             .formatted(backup.cluster().namespace(), backup.name()),
         "DELETE",
-        onlyIf(backup.uid()));
+        withUidPrecondition(backup.uid()));
   }
 
   /// Sets the replica count, provided that the StatefulSet is unchanged since it was read.
   void resize(ClusterNames names, StatefulSetView present, int replicas) {
-    var _ = patchSet(names, present.uid(), unchanged(present), "/spec/replicas", "" + replicas);
+    var _ =
+        patchSet(
+            names, present.uid(), resourceVersionTest(present), "/spec/replicas", "" + replicas);
   }
 
   /// Replaces the pod template, provided that the StatefulSet is unchanged since it was read.
-  void retemplate(ClusterNames names, StatefulSetView present, PodTemplateSpec template) {
-    accept(
+  void updateTemplate(ClusterNames names, StatefulSetView present, PodTemplateSpec template) {
+    acceptWebhookChanges(
         patchSet(
             names,
             present.uid(),
-            unchanged(present),
+            resourceVersionTest(present),
             "/spec/template",
             client.getKubernetesSerialization().asJson(template)));
   }
 
-  private static String unchanged(StatefulSetView set) {
+  private static String resourceVersionTest(StatefulSetView set) {
     return "{\"op\":\"test\",\"path\":\"/metadata/resourceVersion\",\"value\":\"%s\"}"
         .formatted(set.resourceVersion());
   }
@@ -226,12 +228,12 @@ final class KubernetesWriter {
 
   /// Updates the container fingerprint if an admission webhook changed the container, for example
   /// to use a registry mirror. Otherwise the change would be taken for a manual edit.
-  private void accept(StatefulSet written) {
+  private void acceptWebhookChanges(StatefulSet written) {
     Optional<String> given =
         Optional.ofNullable(written.getSpec())
             .flatMap(spec -> Optional.ofNullable(spec.getTemplate().getMetadata()))
             .map(metadata -> metadata.getAnnotations().get(ClusterNames.CONTAINER_ANNOTATION));
-    Optional<String> present = ContainerMark.present(written);
+    Optional<String> present = ContainerMark.current(written);
     if (given.isPresent() && present.isPresent() && !given.equals(present)) {
       ObjectMeta metadata = written.getMetadata();
       patchSet(
@@ -262,12 +264,12 @@ final class KubernetesWriter {
             .withNamespace(names.namespace())
             .withName(pod.name())
             .endMetadata()
-            .withDeleteOptions(onlyIf(pod.uid()))
+            .withDeleteOptions(withUidPrecondition(pod.uid()))
             .build());
   }
 
   void delete(ClusterNames names, PodView pod) {
-    DeleteOptions options = onlyIf(pod.uid());
+    DeleteOptions options = withUidPrecondition(pod.uid());
     if (pod.deleting()) {
       // Force the deletion, because the kubelet has not confirmed the first one.
       options.setGracePeriodSeconds(0L);
@@ -282,7 +284,7 @@ final class KubernetesWriter {
   /// @param propagation `Foreground` deletes the pods first, so that the next StatefulSet finds
   ///     none of them; `Orphan` keeps them
   void delete(ClusterNames names, StatefulSetView present, String propagation) {
-    DeleteOptions options = onlyIf(present.uid());
+    DeleteOptions options = withUidPrecondition(present.uid());
     options.setPropagationPolicy(propagation);
     client.raw(
         "/apis/apps/v1/namespaces/%s/statefulsets/%s"
@@ -306,7 +308,10 @@ final class KubernetesWriter {
               throw new IllegalArgumentException(
                   "cannot delete an object of kind " + surplus.kind());
         };
-    client.raw(path.formatted(names.namespace(), surplus.name()), "DELETE", onlyIf(surplus.uid()));
+    client.raw(
+        path.formatted(names.namespace(), surplus.name()),
+        "DELETE",
+        withUidPrecondition(surplus.uid()));
   }
 
   /// Deletes a Secret only if it belongs to this StoreCluster or to one whose volumes it adopted.
@@ -326,7 +331,7 @@ final class KubernetesWriter {
       client.raw(
           "/api/v1/namespaces/%s/secrets/%s".formatted(view.names().namespace(), name),
           "DELETE",
-          onlyIf(present.getMetadata().getUid()));
+          withUidPrecondition(present.getMetadata().getUid()));
     }
   }
 
@@ -349,7 +354,7 @@ final class KubernetesWriter {
     try {
       return applyStatus(view, definition.pruned(json));
     } catch (KubernetesClientException refused) {
-      if (!definition.learns(ApiErrors.describe(refused))) {
+      if (!definition.recordUnknownFields(ApiErrors.describe(refused))) {
         throw refused;
       }
       LOG.atWarn()
@@ -363,7 +368,8 @@ final class KubernetesWriter {
   private UntypedStoreCluster applyStatus(ClusterView view, JsonNode status) {
     return applyStatus(
         new UntypedStoreCluster(),
-        asRead(view.names().namespace(), view.names().name(), view.uid(), view.resourceVersion()),
+        metadataWithPreconditions(
+            view.names().namespace(), view.names().name(), view.uid(), view.resourceVersion()),
         status);
   }
 
@@ -372,7 +378,8 @@ final class KubernetesWriter {
     var _ =
         applyStatus(
             new UntypedStoreTask(),
-            asRead(task.namespace(), task.name(), task.uid(), task.resourceVersion()),
+            metadataWithPreconditions(
+                task.namespace(), task.name(), task.uid(), task.resourceVersion()),
             status);
   }
 
@@ -381,7 +388,7 @@ final class KubernetesWriter {
     var _ =
         applyStatus(
             new UntypedStoreBackup(),
-            asRead(
+            metadataWithPreconditions(
                 backup.cluster().namespace(),
                 backup.name(),
                 backup.uid(),
@@ -389,7 +396,8 @@ final class KubernetesWriter {
             status);
   }
 
-  private static ObjectMeta asRead(String namespace, String name, String uid, String version) {
+  private static ObjectMeta metadataWithPreconditions(
+      String namespace, String name, String uid, String version) {
     return new ObjectMetaBuilder()
         .withNamespace(namespace)
         .withName(name)
@@ -405,7 +413,7 @@ final class KubernetesWriter {
     return client.resource(patch).subresource("status").patch(APPLY);
   }
 
-  static DeleteOptions onlyIf(String uid) {
+  static DeleteOptions withUidPrecondition(String uid) {
     return new DeleteOptionsBuilder()
         .withNewPreconditions()
         .withUid(uid)

@@ -36,20 +36,20 @@ final class LeaderWatcher {
   private final Members members;
   private final Listener listener;
   private final LongSupplier upMillis;
-  private final Map<ClusterNames, Patient> patients = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, Patient> clusters = new ConcurrentHashMap<>();
 
   /// See [io.coxswain.operator.storeclient.StoreAdmin#watchLeader].
   interface Members {
-    Runnable watchLeader(Endpoint member, Consumer<Lead> told, Runnable lost);
+    Runnable watchLeader(Endpoint member, Consumer<Lead> onLeader, Runnable onDisconnect);
   }
 
   /// Receives the watcher's notifications.
   interface Listener {
     /// Called when the leader or a member's reachability has changed.
-    void wake(ClusterNames names);
+    void triggerReconcile(ClusterNames names);
 
     /// Called when a cluster has not been reconciled for so long that it must have been deleted.
-    void forgotten(ClusterNames names);
+    void onExpired(ClusterNames names);
   }
 
   /// @param upMillis a monotonic clock, in milliseconds
@@ -62,13 +62,13 @@ final class LeaderWatcher {
   /// Renews the watches periodically, until the scheduler shuts down or the future is cancelled.
   ScheduledFuture<?> start(ScheduledExecutorService scheduler) {
     return scheduler.scheduleWithFixedDelay(
-        this::beatAgain, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        this::renewWatchesSafely, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /// An uncaught exception would silently cancel the periodic task.
-  private void beatAgain() {
+  private void renewWatchesSafely() {
     try {
-      beat();
+      renewWatches();
     } catch (RuntimeException failure) {
       LOG.warn("failed to renew the leader watches on the members", failure);
     }
@@ -77,9 +77,9 @@ final class LeaderWatcher {
   /// Sets the members to watch for a cluster.
   void watch(ClusterView view) {
     StoreAccess access = view.access();
-    patients
+    clusters
         .computeIfAbsent(view.names(), Patient::new)
-        .follow(
+        .update(
             view.pods().values().stream()
                 .flatMap(pod -> access.endpoint(pod).stream())
                 .collect(Collectors.toSet()),
@@ -88,17 +88,17 @@ final class LeaderWatcher {
   }
 
   void forget(ClusterNames names) {
-    Optional.ofNullable(patients.remove(names))
-        .ifPresent(gone -> gone.follow(Set.of(), Optional.empty()));
+    Optional.ofNullable(clusters.remove(names))
+        .ifPresent(gone -> gone.update(Set.of(), Optional.empty()));
   }
 
-  void beat() {
-    patients.forEach((names, patient) -> {
-      if (upMillis.getAsLong() - patient.watchedMillis > FORGOTTEN_AFTER_MILLIS) {
+  void renewWatches() {
+    clusters.forEach((names, cluster) -> {
+      if (upMillis.getAsLong() - cluster.watchedMillis > FORGOTTEN_AFTER_MILLIS) {
         forget(names);
-        listener.forgotten(names);
+        listener.onExpired(names);
       } else {
-        patient.callAgain();
+        cluster.reconnect();
       }
     });
   }
@@ -106,85 +106,86 @@ final class LeaderWatcher {
   /// The watches of one cluster.
   private final class Patient {
     private final ClusterNames names;
-    private final Map<Endpoint, Pulse> pulses = new HashMap<>();
-    private volatile Optional<Lead> known = Optional.empty();
+    private final Map<Endpoint, Pulse> watches = new HashMap<>();
+    private volatile Optional<Lead> reconciledLeader = Optional.empty();
     private volatile long watchedMillis;
 
     Patient(ClusterNames names) {
       this.names = names;
     }
 
-    /// @param present the members' current endpoints
+    /// @param endpoints the members' current endpoints
     /// @param lead the leader and term that the last reconcile observed
-    synchronized void follow(Set<Endpoint> present, Optional<Lead> lead) {
-      known = lead;
+    synchronized void update(Set<Endpoint> endpoints, Optional<Lead> lead) {
+      reconciledLeader = lead;
       watchedMillis = upMillis.getAsLong();
-      pulses
+      watches
           .entrySet()
-          .removeIf(pulse -> {
-            boolean gone = !present.contains(pulse.getKey());
+          .removeIf(watch -> {
+            boolean gone = !endpoints.contains(watch.getKey());
             if (gone) {
-              pulse.getValue().end();
+              watch.getValue().cancel();
             }
             return gone;
           });
-      present.forEach(member -> pulses.computeIfAbsent(member, _ -> new Pulse(this)));
+      endpoints.forEach(member -> watches.computeIfAbsent(member, _ -> new Pulse(this)));
     }
 
-    synchronized void callAgain() {
-      pulses.forEach((member, pulse) -> pulse.call(member));
+    synchronized void reconnect() {
+      watches.forEach((member, watch) -> watch.ensureOpen(member));
     }
   }
 
   /// The watch on one member.
   private final class Pulse {
-    private final Patient patient;
-    private boolean called;
+    private final Patient cluster;
+    private boolean opened;
     private boolean wasLost;
-    private Optional<Lead> felt = Optional.empty();
+    private Optional<Lead> lastReported = Optional.empty();
     private Runnable stop = () -> {};
 
-    Pulse(Patient patient) {
-      this.patient = patient;
+    Pulse(Patient cluster) {
+      this.cluster = cluster;
     }
 
-    synchronized void call(Endpoint member) {
-      if (!called) {
-        called = true;
-        stop = members.watchLeader(member, this::told, this::lost);
+    synchronized void ensureOpen(Endpoint member) {
+      if (!opened) {
+        opened = true;
+        stop = members.watchLeader(member, this::onLeader, this::onDisconnect);
       }
     }
 
-    synchronized void end() {
+    synchronized void cancel() {
       stop.run();
     }
 
-    private void told(Lead lead) {
-      if (isNews(lead)) {
-        listener.wake(patient.names);
+    private void onLeader(Lead lead) {
+      if (updateLeader(lead)) {
+        listener.triggerReconcile(cluster.names);
       }
     }
 
-    private synchronized boolean isNews(Lead lead) {
+    private synchronized boolean updateLeader(Lead lead) {
       Optional<Lead> now = Optional.of(lead);
-      boolean news = wasLost || (!now.equals(felt) && !now.equals(patient.known));
+      boolean changed =
+          wasLost || (!now.equals(lastReported) && !now.equals(cluster.reconciledLeader));
       wasLost = false;
-      felt = now;
-      return news;
+      lastReported = now;
+      return changed;
     }
 
-    private void lost() {
-      if (wasHeard()) {
-        listener.wake(patient.names);
+    private void onDisconnect() {
+      if (markDisconnected()) {
+        listener.triggerReconcile(cluster.names);
       }
     }
 
-    private synchronized boolean wasHeard() {
-      boolean heard = felt.isPresent();
-      felt = Optional.empty();
-      called = false;
+    private synchronized boolean markDisconnected() {
+      boolean wasConnected = lastReported.isPresent();
+      lastReported = Optional.empty();
+      opened = false;
       wasLost = true;
-      return heard;
+      return wasConnected;
     }
   }
 }

@@ -17,28 +17,28 @@ final class MemoryStore {
   private final Map<ClusterNames, Entry> byCluster = new ConcurrentHashMap<>();
 
   /// The UID keeps a recreated cluster from inheriting its predecessor's memory.
-  private record Entry(String uid, ClusterMemory recollection) {}
+  private record Entry(String uid, ClusterMemory memory) {}
 
   ClusterMemory of(ClusterNames names, String uid) {
     return Optional.ofNullable(byCluster.get(names))
         .filter(entry -> entry.uid().equals(uid))
-        .map(Entry::recollection)
+        .map(Entry::memory)
         .orElse(ClusterMemory.EMPTY);
   }
 
   /// Records the members' health. This runs before any write, because a failed write aborts the
   /// reconcile, and an unhealthy voter would then go unrecorded.
-  void note(ClusterView view) {
+  void recordObservation(ClusterView view) {
     ClusterMemory next = MemoryUpdate.of(view, Map.of());
     byCluster.put(view.names(), new Entry(view.uid(), next));
   }
 
   /// Records the result of a reconcile: the applied objects and the outcome of its step.
-  void remember(
+  void recordOutcome(
       ClusterView view, Map<ObjectView.Key, String> applied, Decision decision, Outcome outcome) {
     ClusterMemory next = MemoryUpdate.of(view, applied);
     if (decision instanceof Decision.Act(var step, var _, var _)) {
-      next = Refusals.noted(next, view, step, outcome.refusal());
+      next = Refusals.withOutcome(next, view, step, outcome.refusal());
     }
     byCluster.put(view.names(), new Entry(view.uid(), next));
   }

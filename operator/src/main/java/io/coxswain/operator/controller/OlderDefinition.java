@@ -27,7 +27,7 @@ final class OlderDefinition {
 
   /// Records the unknown fields that an error names. Returns true if any is new, so that a retry
   /// may succeed.
-  boolean learns(String refusal) {
+  boolean recordUnknownFields(String refusal) {
     return UNKNOWN_FIELD
             .matcher(refusal)
             .results()

@@ -17,7 +17,7 @@ final class PollInterval {
   private PollInterval() {}
 
   /// @param clusters the number of clusters that the operator manages
-  static Duration among(int clusters, RandomGenerator random) {
+  static Duration forClusterCount(int clusters, RandomGenerator random) {
     long millis = Math.max(USUAL.toMillis(), 1000L * clusters / POLLS_PER_SECOND);
     return Duration.ofMillis(Math.round(millis * (1 - random.nextDouble(JITTER))));
   }

@@ -39,17 +39,17 @@ import org.slf4j.spi.LoggingEventBuilder;
 final class ReconcilePass {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcilePass.class);
 
-  private static final Duration AFTER_AN_ACT = Duration.ofMillis(200);
-  private static final Duration AFTER_A_REFUSAL = Duration.ofSeconds(2);
-  private static final Duration WITHOUT_A_LEADER = Duration.ofSeconds(1);
+  private static final Duration REQUEUE_AFTER_STEP = Duration.ofMillis(200);
+  private static final Duration REQUEUE_AFTER_REFUSAL = Duration.ofSeconds(2);
+  private static final Duration REQUEUE_WITHOUT_LEADER = Duration.ofSeconds(1);
 
   /// The number of consecutive failures at which the status reports them. A conflict or an API
   /// server restart fails one or two reconciles and resolves itself.
-  private static final int FAILURES_UNTOLD = 3;
+  private static final int REPORT_AFTER_FAILURES = 3;
 
   /// Failures are also reported after this long, because a reconcile whose requests time out fails
   /// slowly.
-  private static final Duration TROUBLE_UNTOLD = Duration.ofSeconds(10);
+  private static final Duration REPORT_AFTER_DURATION = Duration.ofSeconds(10);
 
   private final PlanSettings settings;
   private final Observer observer;
@@ -62,19 +62,19 @@ final class ReconcilePass {
   private final EventWriter events;
   private final OperatorMetrics metrics;
   private final MemoryStore memories = new MemoryStore();
-  private final Map<ClusterNames, Trouble> troubles = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, Trouble> failureStreaks = new ConcurrentHashMap<>();
 
   /// A streak of failed reconciles.
   ///
   /// @param sinceNanos when the first of them started
   private record Trouble(int failures, long sinceNanos) {
-    Trouble more() {
+    Trouble incremented() {
       return new Trouble(failures + 1, sinceNanos);
     }
 
-    boolean lasts() {
-      return failures >= FAILURES_UNTOLD
-          || System.nanoTime() - sinceNanos >= TROUBLE_UNTOLD.toNanos();
+    boolean isPersistent() {
+      return failures >= REPORT_AFTER_FAILURES
+          || System.nanoTime() - sinceNanos >= REPORT_AFTER_DURATION.toNanos();
     }
   }
 
@@ -104,52 +104,54 @@ final class ReconcilePass {
   /// The result of a reconcile.
   ///
   /// @param view the observed state
-  /// @param comeAgain the delay until the next reconcile, unless an event triggers one sooner
-  record Result(ClusterView view, Duration comeAgain) {}
+  /// @param requeueAfter the delay until the next reconcile, unless an event triggers one sooner
+  record Result(ClusterView view, Duration requeueAfter) {}
 
   /// Runs one reconcile, and returns empty if the cluster was deleted. Persistent failures are
   /// reported in the status.
   Optional<Result> run(ClusterNames names) {
     long began = System.nanoTime();
     try {
-      Optional<Result> result = look(names);
-      troubles.remove(names);
+      Optional<Result> result = reconcile(names);
+      failureStreaks.remove(names);
       return result;
     } catch (RuntimeException failure) {
-      changed(names);
-      if (troubles.merge(names, new Trouble(1, began), (before, _) -> before.more()).lasts()) {
-        tell(names, failure);
+      invalidateCache(names);
+      if (failureStreaks
+          .merge(names, new Trouble(1, began), (before, _) -> before.incremented())
+          .isPersistent()) {
+        report(names, failure);
       }
       throw failure;
     }
   }
 
-  private void tell(ClusterNames names, RuntimeException failure) {
+  private void report(ClusterNames names, RuntimeException failure) {
     String why =
         failure instanceof KubernetesClientException refusal
             ? "a Kubernetes API request failed: " + ApiErrors.describe(refusal)
             : "the operator hit an internal error: " + failure;
     try {
       observer
-          .observeAlone(names)
+          .observeResourceOnly(names)
           .ifPresent(view -> statusWriter.write(view, StatusAssembler.afterFailure(view, why)));
-    } catch (KubernetesClientException untold) {
-      LOG.debug("cannot record the failed reconcile in the status", untold);
+    } catch (KubernetesClientException writeFailure) {
+      LOG.debug("cannot record the failed reconcile in the status", writeFailure);
     }
   }
 
   /// Discards the cached read of a cluster's objects.
-  void changed(ClusterNames names) {
-    observer.changed(names);
+  void invalidateCache(ClusterNames names) {
+    observer.invalidateCache(names);
   }
 
   /// Discards the cached read if the informer has another version of the StoreCluster.
-  void seen(ClusterNames names, String resourceVersion) {
-    observer.seen(names, resourceVersion);
+  void invalidateCacheIfStale(ClusterNames names, String resourceVersion) {
+    observer.invalidateCacheIfStale(names, resourceVersion);
   }
 
-  private Optional<Result> look(ClusterNames names) {
-    boolean remembered = observer.remembers(names);
+  private Optional<Result> reconcile(ClusterNames names) {
+    boolean cached = observer.hasCachedRead(names);
     Optional<ClusterView> seen = observer.observe(names, uid -> memories.of(names, uid));
     if (seen.isEmpty()) {
       forget(names);
@@ -157,57 +159,59 @@ final class ReconcilePass {
     }
     ClusterView view = seen.get();
     DesiredObjects desired = DesiredObjects.of(view, settings);
-    if (remembered && !desired.isNothing()) {
-      return lookAnew(names);
+    if (cached && !desired.isEmpty()) {
+      return reconcileUncached(names);
     }
-    memories.note(view);
+    memories.recordObservation(view);
     runner.drainClients(view);
     KubernetesWriter.Applied applied = kubernetes.apply(view, desired);
     Decision decision = planner.decide(view, applied.refused());
-    if (remembered && decision instanceof Decision.Act) {
-      return lookAnew(names);
+    if (cached && decision instanceof Decision.Act) {
+      return reconcileUncached(names);
     }
-    Outcome outcome = act(view, decision);
+    Outcome outcome = execute(view, decision);
     StoreClusterStatus status = StatusAssembler.assemble(view, decision, outcome);
     try {
-      write(view, decision, status);
-    } catch (KubernetesClientException unwritten) {
-      Outcome known = afterLostStatus(decision, outcome, unwritten);
-      memories.remember(view, applied.versions(), decision, known);
-      count(decision, known);
-      throw unwritten;
+      writeStatus(view, decision, status);
+    } catch (KubernetesClientException writeFailure) {
+      Outcome known = outcomeAfterFailedStatusWrite(decision, outcome, writeFailure);
+      memories.recordOutcome(view, applied.versions(), decision, known);
+      countStep(decision, known);
+      throw writeFailure;
     }
-    memories.remember(view, applied.versions(), decision, outcome);
+    memories.recordOutcome(view, applied.versions(), decision, outcome);
     planner
-        .answers(view, applied.refused(), decision)
+        .taskStatuses(view, applied.refused(), decision)
         .forEach(answer -> taskWriter.write(answer, view.now()));
-    count(decision, outcome);
-    tell(view, decision, outcome, status);
+    countStep(decision, outcome);
+    report(view, decision, outcome, status);
     boolean recorded = backups.update(view);
-    boolean unchanged = !recorded && desired.isNothing();
-    observer.keep(names, unchanged ? Freshness.of(view, decision, status) : Duration.ZERO);
+    boolean unchanged = !recorded && desired.isEmpty();
+    observer.setCacheTtl(
+        names, unchanged ? Freshness.cacheTtl(view, decision, status) : Duration.ZERO);
     // A StoreBackup that was just made has no status yet.
     boolean soon = recorded && decision instanceof Decision.Rest;
     return Optional.of(
-        new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome, status)));
+        new Result(
+            view, soon ? REQUEUE_AFTER_REFUSAL : requeueAfter(view, decision, outcome, status)));
   }
 
   /// Restarts the reconcile with live reads, because changes must not be based on cached objects.
-  private Optional<Result> lookAnew(ClusterNames names) {
-    changed(names);
-    return look(names);
+  private Optional<Result> reconcileUncached(ClusterNames names) {
+    invalidateCache(names);
+    return reconcile(names);
   }
 
   /// Treats a step that consists only of the status write as refused when that write fails. The
   /// step then backs off and cannot starve the other rules.
-  private static Outcome afterLostStatus(
-      Decision decision, Outcome outcome, KubernetesClientException unwritten) {
+  private static Outcome outcomeAfterFailedStatusWrite(
+      Decision decision, Outcome outcome, KubernetesClientException writeFailure) {
     return decision instanceof Decision.Act act && act.step().isStatusWrite()
-        ? new Outcome.NotDone("cannot update the status: " + ApiErrors.describe(unwritten))
+        ? new Outcome.NotDone("cannot update the status: " + ApiErrors.describe(writeFailure))
         : outcome;
   }
 
-  private void count(Decision decision, Outcome outcome) {
+  private void countStep(Decision decision, Outcome outcome) {
     if (decision instanceof Decision.Act(var step, Reason reason, String _)) {
       metrics
           .counter(
@@ -219,11 +223,11 @@ final class ReconcilePass {
     }
   }
 
-  private void write(ClusterView view, Decision decision, StoreClusterStatus status) {
+  private void writeStatus(ClusterView view, Decision decision, StoreClusterStatus status) {
     Optional<UntypedStoreCluster> written = statusWriter.write(view, status);
-    written.ifPresent(now -> observer.written(view.names(), now));
+    written.ifPresent(now -> observer.onStatusWritten(view.names(), now));
     written.ifPresent(
-        _ -> TimingEvents.tell(events, subject(view), view.status().timing(), status.timing()));
+        _ -> TimingEvents.emit(events, subject(view), view.status().timing(), status.timing()));
     if (written.isPresent() && !view.specProblems().isEmpty()) {
       LOG.atWarn().addKeyValue("reason", decision.text()).log("the StoreCluster spec is invalid");
     }
@@ -231,17 +235,17 @@ final class ReconcilePass {
 
   /// Drops all state of a deleted cluster.
   void forget(ClusterNames names) {
-    changed(names);
-    troubles.remove(names);
+    invalidateCache(names);
+    failureStreaks.remove(names);
     memories.forget(names);
     statusWriter.forget(names);
   }
 
-  private Outcome act(ClusterView view, Decision decision) {
+  private Outcome execute(ClusterView view, Decision decision) {
     return switch (decision) {
       case Decision.Act(var step, Reason _, String message) -> {
-        if (Refusals.last(view, step).isEmpty()) {
-          about(LOG.atInfo(), step, message).log("taking a step");
+        if (Refusals.lastReason(view, step).isEmpty()) {
+          withStepFields(LOG.atInfo(), step, message).log("taking a step");
         }
         yield runner.run(view, step);
       }
@@ -249,31 +253,32 @@ final class ReconcilePass {
     };
   }
 
-  private void tell(
+  private void report(
       ClusterView view, Decision decision, Outcome outcome, StoreClusterStatus status) {
     ClusterNames names = view.names();
     EventWriter.Subject subject = subject(view);
     if (!view.bootstrapped() && Boolean.TRUE.equals(status.bootstrapped())) {
-      events.normal(subject, Reason.CLUSTER_FORMED, "all initial members have joined");
+      events.emitNormal(subject, Reason.CLUSTER_FORMED, "all initial members have joined");
     }
     if (!(decision instanceof Decision.Act(var step, Reason _, String message))) {
       return;
     }
     if (outcome instanceof Outcome.NotDone(String why)) {
-      if (!Refusals.last(view, step).equals(Optional.of(why))) {
-        about(LOG.atWarn(), step, message).addKeyValue("reason", why).log("a step failed");
+      if (!Refusals.lastReason(view, step).equals(Optional.of(why))) {
+        withStepFields(LOG.atWarn(), step, message).addKeyValue("reason", why).log("a step failed");
       }
-      int times = Refusals.times(memories.of(names, view.uid()), step);
-      events.failure(subject, Reason.ACT_FAILED, message + ": " + why, step.key(), times);
+      int times = Refusals.consecutiveCount(memories.of(names, view.uid()), step);
+      events.emitWarning(subject, Reason.ACT_FAILED, message + ": " + why, step.key(), times);
       return;
     }
-    if (Refusals.last(view, step).isPresent()) {
-      about(LOG.atInfo(), step, message).log("a step succeeded after earlier failures");
+    if (Refusals.lastReason(view, step).isPresent()) {
+      withStepFields(LOG.atInfo(), step, message).log("a step succeeded after earlier failures");
     }
-    StepRunner.event(step).ifPresent(reason -> events.normal(subject, reason, message));
+    StepRunner.eventReason(step).ifPresent(reason -> events.emitNormal(subject, reason, message));
   }
 
-  private static LoggingEventBuilder about(LoggingEventBuilder line, Step step, String action) {
+  private static LoggingEventBuilder withStepFields(
+      LoggingEventBuilder line, Step step, String action) {
     return line.addKeyValue("step", step.getClass().getSimpleName()).addKeyValue("action", action);
   }
 
@@ -281,20 +286,20 @@ final class ReconcilePass {
     return new EventWriter.Subject(view.names().namespace(), view.names().name(), view.uid());
   }
 
-  private Duration comeAgain(
+  private Duration requeueAfter(
       ClusterView view, Decision decision, Outcome outcome, StoreClusterStatus status) {
     if (outcome instanceof Outcome.NotDone) {
-      return AFTER_A_REFUSAL;
+      return REQUEUE_AFTER_REFUSAL;
     }
     Duration next =
         switch (decision) {
-          case Decision.Act _ -> AFTER_AN_ACT;
+          case Decision.Act _ -> REQUEUE_AFTER_STEP;
           case Decision.Wait(Reason _, String _, Duration recheck) -> recheck;
           case Decision.Rest _ when Freshness.isReady(status) ->
-              PollInterval.among(memories.size(), ThreadLocalRandom.current());
+              PollInterval.forClusterCount(memories.size(), ThreadLocalRandom.current());
           case Decision.Blocked _, Decision.Rest _ -> PollInterval.USUAL;
         };
     boolean leaderless = view.statefulSet().isPresent() && view.confirmedLeader().isEmpty();
-    return leaderless && next.compareTo(WITHOUT_A_LEADER) > 0 ? WITHOUT_A_LEADER : next;
+    return leaderless && next.compareTo(REQUEUE_WITHOUT_LEADER) > 0 ? REQUEUE_WITHOUT_LEADER : next;
   }
 }

@@ -86,8 +86,8 @@ final class RequestFeed<R extends HasMetadata, V> implements AutoCloseable {
         new Rights.Kind(HasMetadata.getGroup(source.type()), HasMetadata.getPlural(source.type()));
     try {
       return Rights.mayWatch(client, kind, source.namespace().orElse(""));
-    } catch (KubernetesClientException unanswered) {
-      LOG.debug("cannot check the permission to watch requests", unanswered);
+    } catch (KubernetesClientException failure) {
+      LOG.debug("cannot check the permission to watch requests", failure);
       return false;
     }
   }
@@ -117,7 +117,7 @@ final class RequestFeed<R extends HasMetadata, V> implements AutoCloseable {
           (source.namespace().isPresent()
                   ? all.inNamespace(source.namespace().get())
                   : all.inAnyNamespace())
-              .withLimit(StoreClusterReconciler.LISTED_AT_ONCE)
+              .withLimit(StoreClusterReconciler.LIST_PAGE_SIZE)
               .runnableInformer(0)
               .itemStore(
                   new ReducedStateItemStore<>(

@@ -38,8 +38,8 @@ public final class Rights {
     Set<String> scopes = namespaces.isEmpty() ? Set.of("") : namespaces;
     this.needed =
         Stream.concat(
-                scopes.stream().sorted().flatMap(Rights::toWatch),
-                lease.stream().flatMap(Rights::toLead))
+                scopes.stream().sorted().flatMap(Rights::watchPermissions),
+                lease.stream().flatMap(Rights::leasePermissions))
             .toList();
   }
 
@@ -52,22 +52,24 @@ public final class Rights {
   /// Identifies the leader election Lease.
   public record Lease(String namespace, String name) {}
 
-  private static Stream<ResourceAttributes> toWatch(String namespace) {
+  private static Stream<ResourceAttributes> watchPermissions(String namespace) {
     return WATCHED.stream()
-        .flatMap(kind -> Stream.of("list", "watch").map(verb -> right(verb, kind, namespace, "")));
+        .flatMap(
+            kind -> Stream.of("list", "watch").map(verb -> permission(verb, kind, namespace, "")));
   }
 
-  private static Stream<ResourceAttributes> toLead(Lease lease) {
+  private static Stream<ResourceAttributes> leasePermissions(Lease lease) {
     return Stream.of("create", "get", "update")
         .map(verb ->
-            right(
+            permission(
                 verb,
                 new Kind("coordination.k8s.io", "leases"),
                 lease.namespace(),
                 verb.equals("create") ? "" : lease.name()));
   }
 
-  private static ResourceAttributes right(String verb, Kind kind, String namespace, String name) {
+  private static ResourceAttributes permission(
+      String verb, Kind kind, String namespace, String name) {
     return new ResourceAttributesBuilder()
         .withVerb(verb)
         .withGroup(kind.group())
@@ -80,7 +82,7 @@ public final class Rights {
   /// The missing permissions, in the terms of `kubectl auth can-i`.
   public List<String> missing() {
     return needed.stream()
-        .filter(right -> !isGranted(client, right))
+        .filter(permission -> !isGranted(client, permission))
         .map(Rights::describe)
         .toList();
   }
@@ -90,27 +92,27 @@ public final class Rights {
   /// @param namespace empty for all namespaces, or for a cluster-scoped kind
   static boolean mayWatch(KubernetesClient client, Kind kind, String namespace) {
     return Stream.of("list", "watch")
-        .allMatch(verb -> isGranted(client, right(verb, kind, namespace, "")));
+        .allMatch(verb -> isGranted(client, permission(verb, kind, namespace, "")));
   }
 
-  private static boolean isGranted(KubernetesClient client, ResourceAttributes right) {
-    SelfSubjectAccessReview question =
+  private static boolean isGranted(KubernetesClient client, ResourceAttributes permission) {
+    SelfSubjectAccessReview review =
         new SelfSubjectAccessReviewBuilder()
             .withNewSpec()
-            .withResourceAttributes(right)
+            .withResourceAttributes(permission)
             .endSpec()
             .build();
-    return Boolean.TRUE.equals(client.resource(question).create().getStatus().getAllowed());
+    return Boolean.TRUE.equals(client.resource(review).create().getStatus().getAllowed());
   }
 
-  private static String describe(ResourceAttributes right) {
+  private static String describe(ResourceAttributes permission) {
     return "%s %s%s %s"
         .formatted(
-            right.getVerb(),
-            right.getResource(),
-            right.getGroup().isEmpty() ? "" : "." + right.getGroup(),
-            right.getNamespace().isEmpty()
+            permission.getVerb(),
+            permission.getResource(),
+            permission.getGroup().isEmpty() ? "" : "." + permission.getGroup(),
+            permission.getNamespace().isEmpty()
                 ? "in all namespaces"
-                : "in namespace " + right.getNamespace());
+                : "in namespace " + permission.getNamespace());
   }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class StatusWriter {
   private static final long NUMBERS_EVERY_MILLIS = 10 * 60_000;
   private static final long HOUR_MILLIS = 60 * 60_000;
-  private static final int JUDGEMENTS_PER_HOUR_MAX = 4;
+  private static final int ASSESSMENT_WRITES_PER_HOUR_MAX = 4;
 
   private final KubernetesWriter kubernetes;
   private final Map<ClusterNames, Ledger> ledgers = new ConcurrentHashMap<>();
@@ -32,8 +32,9 @@ final class StatusWriter {
     Ledger ledger = ledgers.computeIfAbsent(view.names(), _ -> new Ledger());
     // A field that an outdated CRD drops would otherwise be a change at every reconcile.
     StoreClusterStatus stored = kubernetes.asStored(view.names(), status);
-    boolean worth = ledger.admits(StatusChange.between(view.status(), stored), view.upMillis());
-    return worth ? Optional.of(kubernetes.writeStatus(view, status)) : Optional.empty();
+    boolean shouldWrite =
+        ledger.tryAcquire(StatusChange.between(view.status(), stored), view.upMillis());
+    return shouldWrite ? Optional.of(kubernetes.writeStatus(view, status)) : Optional.empty();
   }
 
   void forget(ClusterNames names) {
@@ -44,32 +45,32 @@ final class StatusWriter {
   /// overlap.
   static final class Ledger {
     private long writtenMillis = -NUMBERS_EVERY_MILLIS;
-    private final Deque<Long> judgements = new ArrayDeque<>();
+    private final Deque<Long> assessmentWrites = new ArrayDeque<>();
 
-    boolean admits(StatusChange change, long nowMillis) {
-      boolean worth =
+    boolean tryAcquire(StatusChange change, long nowMillis) {
+      boolean shouldWrite =
           switch (change) {
             case NONE -> false;
             case MEANINGFUL -> true;
-            case NUMBERS -> stale(nowMillis);
-            case JUDGEMENT -> stale(nowMillis) || judgementLeft(nowMillis);
+            case NUMBERS -> isRefreshDue(nowMillis);
+            case JUDGEMENT -> isRefreshDue(nowMillis) || tryAcquireAssessmentWrite(nowMillis);
           };
-      if (worth) {
+      if (shouldWrite) {
         writtenMillis = nowMillis;
       }
-      return worth;
+      return shouldWrite;
     }
 
-    private boolean stale(long nowMillis) {
+    private boolean isRefreshDue(long nowMillis) {
       return nowMillis - writtenMillis >= NUMBERS_EVERY_MILLIS;
     }
 
-    private boolean judgementLeft(long nowMillis) {
-      judgements.removeIf(at -> nowMillis - at >= HOUR_MILLIS);
-      if (judgements.size() >= JUDGEMENTS_PER_HOUR_MAX) {
+    private boolean tryAcquireAssessmentWrite(long nowMillis) {
+      assessmentWrites.removeIf(at -> nowMillis - at >= HOUR_MILLIS);
+      if (assessmentWrites.size() >= ASSESSMENT_WRITES_PER_HOUR_MAX) {
         return false;
       }
-      judgements.add(nowMillis);
+      assessmentWrites.add(nowMillis);
       return true;
     }
   }

@@ -57,68 +57,72 @@ final class StepRunner {
         // These steps take effect through the status write at the end of the reconcile.
         case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
         case Step.CreateFirstVolume _ ->
-            done(() -> kubernetes.createPlain(StatefulSets.firstClaim(view)));
+            runWrite(() -> kubernetes.createObject(StatefulSets.firstClaim(view)));
         case Step.StartRestore(var restore, var source) ->
-            done(() -> kubernetes.createPlain(AuxiliaryObjects.restoring(view, restore, source)));
-        case Step.DeleteRestorePod(var pod) -> done(() -> kubernetes.delete(view.names(), pod));
+            runWrite(
+                () -> kubernetes.createObject(AuxiliaryObjects.restorePod(view, restore, source)));
+        case Step.DeleteRestorePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
         case Step.OrderSwitch(String address, String request) ->
             AuxiliaryClient.request(address, AuxiliaryAccess.token(view), request)
                 ? new Outcome.Done()
                 : new Outcome.NotDone("its pod did not respond");
         case Step.BeginTask(TaskAnswer answer) ->
-            done(() -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
+            runWrite(
+                () -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
         case Step.RecordTasks record ->
-            done(() -> kubernetes.volumes().record(view.names(), record));
+            runWrite(() -> kubernetes.volumes().recordTasks(view.names(), record));
         case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
         case Step.DeleteStatefulSet(var present) ->
-            done(() -> kubernetes.delete(view.names(), present, "Foreground"));
+            runWrite(() -> kubernetes.delete(view.names(), present, "Foreground"));
         case Step.OrphanPods(var present) ->
-            done(() -> kubernetes.delete(view.names(), present, "Orphan"));
+            runWrite(() -> kubernetes.delete(view.names(), present, "Orphan"));
         case Step.ResizeStatefulSet(var present, int replicas) ->
-            done(() -> kubernetes.resize(view.names(), present, replicas));
+            runWrite(() -> kubernetes.resize(view.names(), present, replicas));
         case Step.SetVersion(VersionStatus version) -> new Outcome.VersionSet(version);
         case Step.RaiseFeatureLevel(int level) ->
-            atLeader(
+            callLeader(
                 view,
                 leader -> store(view).raiseFeatureLevel(leader, level),
                 _ -> new Outcome.Done());
-        case Step.UpdateTemplate(var present) -> retemplate(view, present);
+        case Step.UpdateTemplate(var present) -> updateTemplate(view, present);
         case Step.EvictPod(var pod) -> evict(view, pod);
-        case Step.DeletePod(var pod) -> done(() -> kubernetes.delete(view.names(), pod));
+        case Step.DeletePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
         case Step.DeleteVolume(var volume) ->
-            done(() -> kubernetes.volumes().delete(view.names(), volume));
-        case Step.AdoptVolume(var volume) -> done(() -> kubernetes.volumes().adopt(view, volume));
+            runWrite(() -> kubernetes.volumes().delete(view.names(), volume));
+        case Step.AdoptVolume(var volume) ->
+            runWrite(() -> kubernetes.volumes().adopt(view, volume));
         case Step.GrowVolume(var volume, String size) ->
-            done(() -> kubernetes.volumes().grow(view, volume, size));
+            runWrite(() -> kubernetes.volumes().grow(view, volume, size));
         case Step.AddLearner(String pod, long index) ->
-            change(view, index, new MembershipChange.AddLearner(Encryption.peerUrl(view, pod)));
+            changeMembership(
+                view, index, new MembershipChange.AddLearner(Encryption.peerUrl(view, pod)));
         case Step.Promote(String _, var id, long index) ->
-            change(view, index, new MembershipChange.Promote(id));
+            changeMembership(view, index, new MembershipChange.Promote(id));
         case Step.RemoveMember(String _, var id, long index) ->
-            change(view, index, new MembershipChange.Remove(id));
+            changeMembership(view, index, new MembershipChange.Remove(id));
         case Step.ChangePeerUrl(String _, var id, String url, long index) ->
-            change(view, index, new MembershipChange.ChangePeerUrl(id, url));
+            changeMembership(view, index, new MembershipChange.ChangePeerUrl(id, url));
         case Step.MoveLeader(String _, var to) ->
-            atLeader(
+            callLeader(
                 view,
                 leader -> store(view).transferLeadership(leader, to),
                 _ -> new Outcome.Done());
         case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
-        case Step.SetTiming set -> retime(view, set);
+        case Step.SetTiming set -> setTiming(view, set);
         case Step.SetTimingPolicy(var policy) ->
-            atLeader(
+            callLeader(
                 view,
                 leader -> store(view).setTimingPolicy(leader, policy),
                 _ -> new Outcome.Done());
         case Step.ChangeUsers(var task) -> changeUsers(view, task);
         case Step.ChangeLimits(var change) ->
-            at(
+            callMember(
                 view,
                 localMember(view),
                 member -> store(view).change(member, change),
                 _ -> new Outcome.Done());
         case Step.ConfigureSpace(String pod, var settings) ->
-            at(
+            callMember(
                 view,
                 Optional.of(pod),
                 member -> store(view).configureSpace(member, settings),
@@ -130,7 +134,7 @@ final class StepRunner {
   }
 
   /// The reason of the Event to emit after a step; empty if the step has none.
-  static Optional<Reason> event(Step step) {
+  static Optional<Reason> eventReason(Step step) {
     return switch (step) {
       case Step.CreateStatefulSet _ -> Optional.of(Reason.CLUSTER_CREATED);
       case Step.AddLearner _ -> Optional.of(Reason.MEMBER_ADDED);
@@ -173,7 +177,7 @@ final class StepRunner {
     if (version == null) {
       return new Outcome.NotDone("status.version has no image; the next reconcile sets it");
     }
-    return done(() -> kubernetes.create(StatefulSets.desired(view, version, replicas)));
+    return runWrite(() -> kubernetes.create(StatefulSets.desired(view, version, replicas)));
   }
 
   /// Evicts a pod, unless a dry run shows that admission would reject its updated replacement.
@@ -186,18 +190,18 @@ final class StepRunner {
                 "the member keeps running until you correct the spec or the admission policy,"
                     + " because a dry run of its new pod was rejected: "
                     + why))
-        .orElseGet(() -> done(() -> kubernetes.evict(view.names(), pod)));
+        .orElseGet(() -> runWrite(() -> kubernetes.evict(view.names(), pod)));
   }
 
-  private Outcome retemplate(ClusterView view, StatefulSetView present) {
+  private Outcome updateTemplate(ClusterView view, StatefulSetView present) {
     VersionStatus version = Objects.requireNonNull(view.status().version());
     PodTemplateSpec template =
         StatefulSets.template(view, version, present.template().restartedAt());
-    return done(() -> kubernetes.retemplate(view.names(), present, template));
+    return runWrite(() -> kubernetes.updateTemplate(view.names(), present, template));
   }
 
-  private Outcome change(ClusterView view, long expectedIndex, MembershipChange change) {
-    return atLeader(
+  private Outcome changeMembership(ClusterView view, long expectedIndex, MembershipChange change) {
+    return callLeader(
         view, leader -> store(view).change(leader, expectedIndex, change), _ -> new Outcome.Done());
   }
 
@@ -209,7 +213,7 @@ final class StepRunner {
     }
     for (AuthChange change : task.changes()) {
       Outcome outcome =
-          at(
+          callMember(
               view,
               localMember(view),
               member -> store(view).change(member, change),
@@ -223,7 +227,7 @@ final class StepRunner {
 
   /// Losing a race to another site is no failure. The next reconcile reads the record again.
   private Outcome updateSites(ClusterView view, SiteRecord changed) {
-    return atLeader(
+    return callLeader(
         view,
         leader -> {
           Answer<Long> answer = store(view).updateSites(leader, changed);
@@ -242,9 +246,9 @@ final class StepRunner {
         : view.confirmedLeader().map(LeaderView::pod);
   }
 
-  private Outcome retime(ClusterView view, Step.SetTiming set) {
+  private Outcome setTiming(ClusterView view, Step.SetTiming set) {
     Timing timing = set.timing();
-    return atLeader(
+    return callLeader(
         view,
         leader -> store(view).setTiming(leader, set.expectedEpoch(), timing),
         epoch -> new Outcome.Retimed(epoch, timing));
@@ -252,23 +256,24 @@ final class StepRunner {
 
   /// The client, with deadlines for the longest election timeout that a member reports.
   private StoreAdmin store(ClusterView view) {
-    return store.following(
+    return store.forElectionTimeout(
         view.answers().values().stream()
-            .flatMap(answer -> answer.answer().stream())
+            .flatMap(answer -> answer.response().stream())
             .mapToLong(report -> report.timing().millis().electionMillis())
             .max()
             .orElse(0));
   }
 
-  private static <T> Outcome atLeader(
+  private static <T> Outcome callLeader(
       ClusterView view, Function<Endpoint, Answer<T>> call, Function<T, Outcome> outcome) {
     return view.confirmedLeader()
         .flatMap(_ -> view.sites().remoteLeader())
         .map(leader -> outcomeOf(call.apply(leader), outcome))
-        .orElseGet(() -> at(view, view.confirmedLeader().map(LeaderView::pod), call, outcome));
+        .orElseGet(
+            () -> callMember(view, view.confirmedLeader().map(LeaderView::pod), call, outcome));
   }
 
-  private static <T> Outcome at(
+  private static <T> Outcome callMember(
       ClusterView view,
       Optional<String> pod,
       Function<Endpoint, Answer<T>> call,
@@ -296,7 +301,7 @@ final class StepRunner {
     };
   }
 
-  private static Outcome done(Runnable write) {
+  private static Outcome runWrite(Runnable write) {
     write.run();
     return new Outcome.Done();
   }

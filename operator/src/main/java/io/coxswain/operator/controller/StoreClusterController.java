@@ -32,14 +32,14 @@ import org.slf4j.LoggerFactory;
 /// Wires the parts of the StoreCluster controller together.
 public final class StoreClusterController implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StoreClusterController.class);
-  private static final Duration RIGHTS_RECHECK = Duration.ofMinutes(1);
+  private static final Duration PERMISSION_RECHECK = Duration.ofMinutes(1);
 
   private final KubernetesClient client;
   private final NodeWatch nodes;
   private final StoreClusterReconciler reconciler;
-  private final LeaderWatcher pulse;
+  private final LeaderWatcher leaderWatcher;
   private final StoreTaskWatch tasks;
-  private final ScheduledExecutorService beats =
+  private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("pulse").daemon().factory());
   private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
@@ -60,7 +60,7 @@ public final class StoreClusterController implements AutoCloseable {
             client,
             nodes,
             new MemberPoll(store, (Executor) calls),
-            Ownership.WORDS,
+            Ownership.FORMATS,
             clock,
             upMillis,
             platform);
@@ -74,31 +74,33 @@ public final class StoreClusterController implements AutoCloseable {
                 new StepRunner(writer, store),
                 new EventWriter(client, clock),
                 metrics));
-    SimpleInboundEventSource<UntypedStoreCluster> wakes =
+    SimpleInboundEventSource<UntypedStoreCluster> triggers =
         new SimpleInboundEventSource<>("store-pulse");
-    pulse = new LeaderWatcher(store::watchLeader, listener(pass, wakes), upMillis);
-    reconciler = new StoreClusterReconciler(pass, pulse, wakes, metrics);
-    tasks = new StoreTaskWatch(client, observer, names -> wake(wakes, names), clock, upMillis);
+    leaderWatcher = new LeaderWatcher(store::watchLeader, listener(pass, triggers), upMillis);
+    reconciler = new StoreClusterReconciler(pass, leaderWatcher, triggers, metrics);
+    tasks =
+        new StoreTaskWatch(
+            client, observer, names -> triggerReconcile(triggers, names), clock, upMillis);
   }
 
   private static LeaderWatcher.Listener listener(
-      ReconcilePass pass, SimpleInboundEventSource<UntypedStoreCluster> wakes) {
+      ReconcilePass pass, SimpleInboundEventSource<UntypedStoreCluster> triggers) {
     return new LeaderWatcher.Listener() {
       @Override
-      public void wake(ClusterNames names) {
-        StoreClusterController.wake(wakes, names);
+      public void triggerReconcile(ClusterNames names) {
+        StoreClusterController.triggerReconcile(triggers, names);
       }
 
       @Override
-      public void forgotten(ClusterNames names) {
+      public void onExpired(ClusterNames names) {
         pass.forget(names);
       }
     };
   }
 
-  private static void wake(
-      SimpleInboundEventSource<UntypedStoreCluster> wakes, ClusterNames names) {
-    wakes.propagateEvent(new ResourceID(names.name(), names.namespace()));
+  private static void triggerReconcile(
+      SimpleInboundEventSource<UntypedStoreCluster> triggers, ClusterNames names) {
+    triggers.propagateEvent(new ResourceID(names.name(), names.namespace()));
   }
 
   /// Registers the reconciler with JOSDK, and starts the leader and node watches.
@@ -122,7 +124,7 @@ public final class StoreClusterController implements AutoCloseable {
             configuration.settingNamespaces(namespaces);
           }
         });
-    var _ = pulse.start(beats);
+    var _ = leaderWatcher.start(scheduler);
     calls.execute(this::watchNodes);
   }
 
@@ -131,8 +133,8 @@ public final class StoreClusterController implements AutoCloseable {
     try {
       return (namespaces.isEmpty() ? Set.of("") : namespaces)
           .stream().allMatch(namespace -> Rights.mayWatch(client, Rights.VOLUMES, namespace));
-    } catch (KubernetesClientException unanswered) {
-      LOG.debug("cannot check the permission to watch PVCs", unanswered);
+    } catch (KubernetesClientException failure) {
+      LOG.debug("cannot check the permission to watch PVCs", failure);
       return false;
     }
   }
@@ -144,13 +146,13 @@ public final class StoreClusterController implements AutoCloseable {
         var _ = nodes.start();
         return;
       }
-    } catch (KubernetesClientException unanswered) {
-      LOG.debug("cannot check the permission to watch nodes", unanswered);
+    } catch (KubernetesClientException failure) {
+      LOG.debug("cannot check the permission to watch nodes", failure);
     }
     var _ =
-        beats.schedule(
+        scheduler.schedule(
             () -> calls.execute(this::watchNodes),
-            RIGHTS_RECHECK.toMillis(),
+            PERMISSION_RECHECK.toMillis(),
             TimeUnit.MILLISECONDS);
   }
 
@@ -170,7 +172,7 @@ public final class StoreClusterController implements AutoCloseable {
   @Override
   public void close() {
     tasks.close();
-    beats.shutdownNow();
+    scheduler.shutdownNow();
     calls.shutdownNow();
     nodes.close();
   }

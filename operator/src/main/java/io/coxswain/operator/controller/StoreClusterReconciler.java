@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
     informer =
         @Informer(
             itemStore = WatchedStore.class,
-            informerListLimit = StoreClusterReconciler.LISTED_AT_ONCE),
+            informerListLimit = StoreClusterReconciler.LIST_PAGE_SIZE),
     maxReconciliationInterval =
         @MaxReconciliationInterval(interval = 5, timeUnit = TimeUnit.MINUTES))
 @GradualRetry(
@@ -63,29 +63,29 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
 
   /// The page size of informer lists. Listing thousands of full objects at once would exhaust the
   /// heap.
-  static final long LISTED_AT_ONCE = 100;
+  static final long LIST_PAGE_SIZE = 100;
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreClusterReconciler.class);
-  private static final Duration AFTER_A_REFUSAL = Duration.ofSeconds(2);
+  private static final Duration REQUEUE_AFTER_REFUSAL = Duration.ofSeconds(2);
 
   private final ReconcilePass pass;
-  private final LeaderWatcher pulse;
-  private final SimpleInboundEventSource<UntypedStoreCluster> wakes;
+  private final LeaderWatcher leaderWatcher;
+  private final SimpleInboundEventSource<UntypedStoreCluster> triggers;
   private final OperatorMetrics metrics;
 
   /// The last logged error of each cluster whose reconcile is failing.
-  private final Map<ClusterNames, String> told = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, String> lastLoggedErrors = new ConcurrentHashMap<>();
 
   private boolean watchesVolumes;
 
   StoreClusterReconciler(
       ReconcilePass pass,
-      LeaderWatcher pulse,
-      SimpleInboundEventSource<UntypedStoreCluster> wakes,
+      LeaderWatcher leaderWatcher,
+      SimpleInboundEventSource<UntypedStoreCluster> triggers,
       OperatorMetrics metrics) {
     this.pass = pass;
-    this.pulse = pulse;
-    this.wakes = wakes;
+    this.leaderWatcher = leaderWatcher;
+    this.triggers = triggers;
     this.metrics = metrics;
   }
 
@@ -99,7 +99,7 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
       EventSourceContext<UntypedStoreCluster> context) {
     ConditionCounts.bind(metrics, context.getPrimaryCache()::list);
     List<EventSource<?, UntypedStoreCluster>> sources = new ArrayList<>();
-    sources.add(wakes);
+    sources.add(triggers);
     sources.add(informer(StatefulSet.class, context));
     sources.add(informer(Pod.class, context));
     sources.add(informer(Service.class, context));
@@ -117,19 +117,19 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
     return new InformerEventSource<>(
         InformerEventSourceConfiguration.from(kind, UntypedStoreCluster.class)
             .withLabelSelector(ClusterNames.CLUSTER_LABEL)
-            .withSecondaryToPrimaryMapper(this::owner)
+            .withSecondaryToPrimaryMapper(this::invalidateAndMapToCluster)
             .withItemStore(new WatchedStore<>())
-            .withInformerListLimit(LISTED_AT_ONCE)
+            .withInformerListLimit(LIST_PAGE_SIZE)
             .build(),
         context);
   }
 
-  private Set<ResourceID> owner(HasMetadata object) {
+  private Set<ResourceID> invalidateAndMapToCluster(HasMetadata object) {
     String namespace = object.getMetadata().getNamespace();
     return Optional.ofNullable(object.getMetadata().getLabels())
         .map(labels -> labels.get(ClusterNames.CLUSTER_LABEL))
         .map(name -> {
-          pass.changed(new ClusterNames(namespace, name));
+          pass.invalidateCache(new ClusterNames(namespace, name));
           return Set.of(new ResourceID(name, namespace));
         })
         .orElse(Set.of());
@@ -140,66 +140,67 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
       UntypedStoreCluster cluster, Context<UntypedStoreCluster> context) {
     ClusterNames names =
         new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
-    pass.seen(names, cluster.getMetadata().getResourceVersion());
+    pass.invalidateCacheIfStale(names, cluster.getMetadata().getResourceVersion());
     return reconcile(names);
   }
 
   UpdateControl<UntypedStoreCluster> reconcile(ClusterNames names) {
     Optional<ReconcilePass.Result> result;
     try {
-      result = timed(names);
+      result = runTimed(names);
     } catch (KubernetesClientException refusal) {
-      tell(names, refusal);
-      return UpdateControl.<UntypedStoreCluster>noUpdate().rescheduleAfter(AFTER_A_REFUSAL);
+      handleApiError(names, refusal);
+      return UpdateControl.<UntypedStoreCluster>noUpdate().rescheduleAfter(REQUEUE_AFTER_REFUSAL);
     }
-    told.remove(names);
+    lastLoggedErrors.remove(names);
     if (result.isEmpty()) {
       forget(names);
       return UpdateControl.noUpdate();
     }
-    pulse.watch(result.get().view());
-    return UpdateControl.<UntypedStoreCluster>noUpdate().rescheduleAfter(result.get().comeAgain());
+    leaderWatcher.watch(result.get().view());
+    return UpdateControl.<UntypedStoreCluster>noUpdate()
+        .rescheduleAfter(result.get().requeueAfter());
   }
 
-  private Optional<ReconcilePass.Result> timed(ClusterNames names) {
+  private Optional<ReconcilePass.Result> runTimed(ClusterNames names) {
     long began = System.nanoTime();
-    String ended = "failure";
+    String outcome = "failure";
     try {
       Optional<ReconcilePass.Result> result = pass.run(names);
-      ended = "success";
+      outcome = "success";
       return result;
     } catch (KubernetesClientException refusal) {
       if (ApiErrors.isOutdated(refusal)) {
-        ended = "outdated";
+        outcome = "outdated";
       }
       throw refusal;
     } finally {
       metrics
-          .timer(Metric.RECONCILE_TIME, ended)
+          .timer(Metric.RECONCILE_TIME, outcome)
           .record(System.nanoTime() - began, TimeUnit.NANOSECONDS);
     }
   }
 
   private void forget(ClusterNames names) {
-    told.remove(names);
-    pulse.forget(names);
+    lastLoggedErrors.remove(names);
+    leaderWatcher.forget(names);
     pass.forget(names);
   }
 
   /// Logs an API error once and without a stack trace, because only the API server's message is
   /// actionable. A StoreCluster that was changed or deleted during the reconcile is not an error. A
   /// deleted one is forgotten here, because it gets no further reconcile.
-  private void tell(ClusterNames names, KubernetesClientException refusal) {
-    String words = ApiErrors.describe(refusal);
+  private void handleApiError(ClusterNames names, KubernetesClientException refusal) {
+    String message = ApiErrors.describe(refusal);
     if (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
       forget(names);
       LOG.debug("the StoreCluster was deleted during the reconcile");
     } else if (refusal.getCode() == HttpURLConnection.HTTP_CONFLICT) {
       LOG.atDebug()
-          .addKeyValue("reason", words)
+          .addKeyValue("reason", message)
           .log("the StoreCluster changed during the reconcile");
-    } else if (!words.equals(told.put(names, words))) {
-      LOG.atWarn().addKeyValue("reason", words).log("cannot reconcile the StoreCluster");
+    } else if (!message.equals(lastLoggedErrors.put(names, message))) {
+      LOG.atWarn().addKeyValue("reason", message).log("cannot reconcile the StoreCluster");
     }
   }
 }

@@ -43,24 +43,24 @@ final class StoreTaskWatch implements AutoCloseable {
   private final Observer observer;
   private final TaskStatusWriter writer;
   private final BackupMirror backups;
-  private final Consumer<ClusterNames> wake;
+  private final Consumer<ClusterNames> triggerReconcile;
   private final Clock clock;
   private final LongSupplier upMillis;
   private final List<RequestFeed<?, ?>> feeds = new CopyOnWriteArrayList<>();
 
   /// Discards the informer events that arrive after [#close].
-  private final ScheduledExecutorService looks =
+  private final ScheduledExecutorService scheduler =
       new ScheduledThreadPoolExecutor(
           1,
           Thread.ofPlatform().name("tasks").daemon().factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  /// @param wake triggers a reconcile of a cluster
+  /// @param triggerReconcile triggers a reconcile of a cluster
   /// @param upMillis a monotonic clock, in milliseconds
   StoreTaskWatch(
       KubernetesClient client,
       Observer observer,
-      Consumer<ClusterNames> wake,
+      Consumer<ClusterNames> triggerReconcile,
       Clock clock,
       LongSupplier upMillis) {
     KubernetesWriter kubernetes = new KubernetesWriter(client);
@@ -68,7 +68,7 @@ final class StoreTaskWatch implements AutoCloseable {
     this.observer = observer;
     this.writer = new TaskStatusWriter(kubernetes);
     this.backups = new BackupMirror(kubernetes);
-    this.wake = wake;
+    this.triggerReconcile = triggerReconcile;
     this.clock = clock;
     this.upMillis = upMillis;
   }
@@ -81,57 +81,58 @@ final class StoreTaskWatch implements AutoCloseable {
             : namespaces.stream().map(Optional::of).toList();
     for (Optional<String> scope : scopes) {
       var _ =
-          looks.scheduleWithFixedDelay(follow(scope), 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+          scheduler.scheduleWithFixedDelay(
+              subscribe(scope), 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
   /// Creates the feeds of a namespace, and returns the action that checks all of their open requests once.
-  Runnable follow(Optional<String> namespace) {
+  Runnable subscribe(Optional<String> namespace) {
     Runnable tasks =
-        follow(
+        subscribe(
             new RequestFeed.Source<>(
                 UntypedStoreTask.class,
                 namespace,
                 StoreTaskWatch::openTask,
                 () -> observer.tasks(namespace)),
-            (TaskView task) -> look(task));
+            (TaskView task) -> check(task));
     Runnable requested =
-        follow(
+        subscribe(
             new RequestFeed.Source<>(
                 UntypedStoreBackup.class,
                 namespace,
                 StoreTaskWatch::openBackup,
                 () -> observer.requestedBackups(namespace)),
-            (BackupView backup) -> look(backup));
+            (BackupView backup) -> check(backup));
     return () -> {
       tasks.run();
       requested.run();
     };
   }
 
-  private <R extends HasMetadata, V> Runnable follow(
+  private <R extends HasMetadata, V> Runnable subscribe(
       RequestFeed.Source<R, V> source, Consumer<V> check) {
     RequestFeed<R, V> feed =
         new RequestFeed<>(
             client,
             source,
-            request -> looks.execute(() -> guarded(() -> check.accept(request))),
+            request -> scheduler.execute(() -> runSafely(() -> check.accept(request))),
             upMillis);
     feeds.add(feed);
-    return () -> guarded(() -> feed.open().ifPresent(open -> open.forEach(check)));
+    return () -> runSafely(() -> feed.open().ifPresent(open -> open.forEach(check)));
   }
 
   static Optional<TaskView> openTask(UntypedStoreTask task) {
-    return Optional.of(StoreTaskReader.view(task)).filter(TaskView::isOpen);
+    return Optional.of(StoreTaskReader.view(task)).filter(TaskView::isUnfinished);
   }
 
   private static Optional<BackupView> openBackup(UntypedStoreBackup backup) {
     return Optional.of(StoreBackupReader.view(backup))
-        .filter(view -> view.scheduledId().isEmpty() && view.isOpen());
+        .filter(view -> view.scheduledId().isEmpty() && view.isPending());
   }
 
   /// An exception would silently cancel the periodic check.
-  private static void guarded(Runnable check) {
+  private static void runSafely(Runnable check) {
     try {
       check.run();
     } catch (RuntimeException failure) {
@@ -139,11 +140,14 @@ final class StoreTaskWatch implements AutoCloseable {
     }
   }
 
-  private void look(BackupView backup) {
+  private void check(BackupView backup) {
     ClusterNames names = backup.cluster();
-    if (observer.observeAlone(names).filter(view -> view.spec().backup() != null).isPresent()) {
-      observer.changed(names);
-      wake.accept(names);
+    if (observer
+        .observeResourceOnly(names)
+        .filter(view -> view.spec().backup() != null)
+        .isPresent()) {
+      observer.invalidateCache(names);
+      triggerReconcile.accept(names);
     } else {
       backups.write(
           backup,
@@ -155,13 +159,13 @@ final class StoreTaskWatch implements AutoCloseable {
     }
   }
 
-  private void look(TaskView task) {
+  private void check(TaskView task) {
     Optional<ClusterNames> cluster =
         Optional.ofNullable(task.spec().cluster())
             .map(name -> new ClusterNames(task.namespace(), name));
     if (cluster.filter(observer::exists).isPresent()) {
-      observer.changed(cluster.get());
-      wake.accept(cluster.get());
+      observer.invalidateCache(cluster.get());
+      triggerReconcile.accept(cluster.get());
       return;
     }
     String why =
@@ -176,12 +180,12 @@ final class StoreTaskWatch implements AutoCloseable {
 
   /// Accepts no further check, and waits for the accepted ones.
   void drain() {
-    looks.close();
+    scheduler.close();
   }
 
   @Override
   public void close() {
-    looks.shutdownNow();
+    scheduler.shutdownNow();
     feeds.forEach(RequestFeed::close);
   }
 }

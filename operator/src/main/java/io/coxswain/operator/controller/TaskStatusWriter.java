@@ -17,7 +17,7 @@ final class TaskStatusWriter {
 
   private final KubernetesWriter kubernetes;
 
-  private final AtomicReference<String> told = new AtomicReference<>("");
+  private final AtomicReference<String> lastLoggedError = new AtomicReference<>("");
 
   TaskStatusWriter(KubernetesWriter kubernetes) {
     this.kubernetes = kubernetes;
@@ -32,13 +32,13 @@ final class TaskStatusWriter {
     try {
       kubernetes.writeStatus(answer.task(), status);
     } catch (KubernetesClientException refusal) {
-      String words = ApiErrors.describe(refusal);
-      if (!ApiErrors.isOutdated(refusal) && !words.equals(told.getAndSet(words))) {
+      String message = ApiErrors.describe(refusal);
+      if (!ApiErrors.isOutdated(refusal) && !message.equals(lastLoggedError.getAndSet(message))) {
         LOG.atWarn()
             .addKeyValue(
                 "object",
                 "StoreTask %s/%s".formatted(answer.task().namespace(), answer.task().name()))
-            .addKeyValue("reason", words)
+            .addKeyValue("reason", message)
             .log("cannot update the status of a StoreTask");
       }
     }

@@ -56,7 +56,7 @@ final class VolumeWriter {
         "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
             .formatted(names.namespace(), volume.name()),
         "DELETE",
-        KubernetesWriter.onlyIf(volume.uid()));
+        KubernetesWriter.withUidPrecondition(volume.uid()));
   }
 
   /// Labels a PVC with its new StoreCluster, and records the previous one.
@@ -74,7 +74,7 @@ final class VolumeWriter {
                         String.join(",", volume.ownersAfterAdoption())))));
   }
 
-  void record(ClusterNames names, Step.RecordTasks step) {
+  void recordTasks(ClusterNames names, Step.RecordTasks step) {
     Map<String, String> annotation =
         Map.of(ClusterNames.SUCCEEDED_TASKS_ANNOTATION, String.join("\n", step.lines()));
     merge(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
@@ -84,7 +84,7 @@ final class VolumeWriter {
   void mark(ClusterView view, VolumeMark mark) {
     // Not a controller reference, which would conflict with the StatefulSet that creates the PVC.
     List<OwnerReference> owners =
-        mark.goesWithTheCluster()
+        mark.deletedWithCluster()
             ? List.of(Ownership.owner(view).edit().withController(null).build())
             : List.of();
     merge(

@@ -20,13 +20,13 @@ public final class Refusals {
   /// Returns the memory updated with the outcome of a step.
   ///
   /// @param refusal why the step was refused; empty if it succeeded
-  public static ClusterMemory noted(
+  public static ClusterMemory withOutcome(
       ClusterMemory memory, ClusterView view, Step step, Optional<String> refusal) {
     Map<String, Refusal> refused = new HashMap<>(memory.refused());
     refused
         .values()
         .removeIf(old -> view.upMillis() - old.atMillis() > 2 * BACKOFF.max().toMillis());
-    int before = times(memory, step);
+    int before = consecutiveCount(memory, step);
     refused.remove(step.key());
     refusal.ifPresent(why ->
         refused.put(step.key(), new Refusal(why, before + 1, view.upMillis(), view.generation())));
@@ -34,32 +34,32 @@ public final class Refusals {
   }
 
   /// How often a step was refused in a row.
-  public static int times(ClusterMemory memory, Step step) {
+  public static int consecutiveCount(ClusterMemory memory, Step step) {
     return Optional.ofNullable(memory.refused().get(step.key())).map(Refusal::times).orElse(0);
   }
 
   /// Why a step was refused when it was last tried.
-  public static Optional<String> last(ClusterView view, Step step) {
+  public static Optional<String> lastReason(ClusterView view, Step step) {
     return Optional.ofNullable(view.memory().refused().get(step.key())).map(Refusal::why);
   }
 
   /// Whether a step was refused too recently to be retried.
-  public static boolean rests(ClusterView view, Step step) {
-    return !rest(view, step).isZero();
+  public static boolean isBackingOff(ClusterView view, Step step) {
+    return !remainingBackoff(view, step).isZero();
   }
 
   /// Returns `act`, or a wait if its step is backing off.
-  public static Decision orRest(ClusterView view, Decision.Act act) {
-    Duration rest = rest(view, act.step());
-    return rest.isZero()
+  public static Decision unlessBackingOff(ClusterView view, Decision.Act act) {
+    Duration backoff = remainingBackoff(view, act.step());
+    return backoff.isZero()
         ? act
         : new Decision.Wait(
             Reason.WAITING_FOR_STORE,
-            "%s: %s".formatted(act.message(), last(view, act.step()).orElse("refused")),
-            rest);
+            "%s: %s".formatted(act.message(), lastReason(view, act.step()).orElse("refused")),
+            backoff);
   }
 
-  private static Duration rest(ClusterView view, Step step) {
+  private static Duration remainingBackoff(ClusterView view, Step step) {
     Refusal refusal = view.memory().refused().get(step.key());
     if (refusal == null || refusal.generation() != view.generation()) {
       return Duration.ZERO;

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 /// The objects that the API server refused to let the operator apply. Steps that depend on them
 /// wait, and all other steps proceed.
 ///
-/// @param words the API server's error message for each object
-public record RefusedObjects(Map<ObjectView.Key, String> words) {
+/// @param errors the API server's error message for each object
+public record RefusedObjects(Map<ObjectView.Key, String> errors) {
   /// No object was refused.
   public static final RefusedObjects NONE = new RefusedObjects(Map.of());
 
@@ -23,17 +23,17 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
       Set.of("PodDisruptionBudget", "PersistentVolumeClaim", "NetworkPolicy");
 
   public RefusedObjects {
-    words = Map.copyOf(words);
+    errors = Map.copyOf(errors);
   }
 
   /// A blocked decision that lists the refused objects; empty if there are none.
-  public Optional<Decision> told() {
-    return words.isEmpty()
+  public Optional<Decision> asDecision() {
+    return errors.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Decision.Blocked(
                 Reason.OBJECTS_REFUSED,
-                words.entrySet().stream()
+                errors.entrySet().stream()
                     .map(entry ->
                         "%s %s: %s"
                             .formatted(
@@ -43,15 +43,15 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
   }
 
   /// Whether a step would be harmful or useless without one of the refused objects.
-  public boolean stop(Situation situation, Step step) {
-    return words.keySet().stream()
+  public boolean blocks(Situation situation, Step step) {
+    return errors.keySet().stream()
         .filter(object -> !situation.view().names().isOptional(object))
         // Members keep running with their current certificates.
         .filter(object -> !object.kind().equals(CertificateSources.CERTIFICATE_KIND))
-        .anyMatch(object -> relies(situation, step, object.kind()));
+        .anyMatch(object -> dependsOn(situation, step, object.kind()));
   }
 
-  private static boolean relies(Situation situation, Step step, String kind) {
+  private static boolean dependsOn(Situation situation, Step step, String kind) {
     return switch (step) {
       // A cluster without a PDB is better than no cluster, but one without access control is not.
       case Step.CreateStatefulSet _, Step.DeleteStatefulSet _, Step.OrphanPods _ ->
@@ -69,7 +69,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
       case Step.ResizeStatefulSet(var present, int replicas) ->
           replicas > present.replicas()
               && kind.equals("ConfigMap")
-              && (newcomer(situation) || Restores.toStartFrom(situation.view()).isPresent());
+              && (hasUnstartedMember(situation)
+                  || Restores.awaitingActivation(situation.view()).isPresent());
       case Step.LatchBirth _,
           Step.BeginRecovery _,
           Step.BeginTask _,
@@ -100,9 +101,9 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
 
   /// Whether a listed member has never started, and so needs the members ConfigMap to join. If the
   /// member list is unknown, a member that was being added is assumed to be in it.
-  private static boolean newcomer(Situation situation) {
+  private static boolean hasUnstartedMember(Situation situation) {
     if (situation.view().membership().isPresent()) {
-      return situation.members().values().stream().anyMatch(member -> !member.started());
+      return situation.members().values().stream().anyMatch(member -> !member.hasStarted());
     }
     StoreClusterStatus status = situation.view().status();
     return Optional.ofNullable(status.learners()).orElse(0) > 0

@@ -6,11 +6,11 @@ import java.util.Optional;
 /// order, and the first that returns a step wins.
 public interface Rule {
   /// Returns this rule's decision, or empty if the rule does not apply.
-  Optional<Decision> consider(Situation situation);
+  Optional<Decision> evaluate(Situation situation);
 
   /// Whether a wait or block from this rule skips all later rules. By default they still run,
   /// because one of them may remove the cause.
-  default boolean lastWord() {
+  default boolean stopsLaterRules() {
     return false;
   }
 }

@@ -35,8 +35,8 @@ public record Situation(
   }
 
   /// The highest ordinal in the member list plus one; empty if the list is unknown.
-  public Optional<Integer> listedPods() {
-    return Optional.of(view.names().podsWith(members.keySet()))
+  public Optional<Integer> replicasForMembers() {
+    return Optional.of(view.names().replicasToInclude(members.keySet()))
         .filter(pods -> pods > 0 || (health.isPresent() && !Sites.remoteMembers(view).isEmpty()));
   }
 
@@ -46,7 +46,7 @@ public record Situation(
   }
 
   /// Whether a pod's ordinal is below the desired member count.
-  public boolean wanted(String pod) {
+  public boolean isWanted(String pod) {
     return view.names().ordinal(pod).orElseThrow() < wantedMembers;
   }
 
@@ -56,7 +56,7 @@ public record Situation(
   }
 
   /// Whether the member runs in one of this StoreCluster's pods.
-  public boolean isOurs(MemberId id) {
+  public boolean isLocal(MemberId id) {
     return members.values().stream().anyMatch(member -> member.memberId().equals(id));
   }
 

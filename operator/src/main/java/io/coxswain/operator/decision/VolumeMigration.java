@@ -29,16 +29,16 @@ public final class VolumeMigration {
   private VolumeMigration() {}
 
   /// The pods whose volumes must be migrated, lowest ordinal first.
-  public static List<String> pods(ClusterView view) {
+  public static List<String> podsToMigrate(ClusterView view) {
     return view.names().pods(view.spec().wantedReplicas()).stream()
-        .filter(pod -> TerminatingVolumes.has(view, pod) || isUnsuitable(view, pod))
+        .filter(pod -> TerminatingVolumes.isUsedBy(view, pod) || isUnsuitable(view, pod))
         .toList();
   }
 
   private static boolean isUnsuitable(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
         .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
-        .filter(volume -> !suits(view, volume) || isLeftBehind(view, pod))
+        .filter(volume -> !canMatchSpec(view, volume) || isOnExcludedNodes(view, pod))
         .isPresent();
   }
 
@@ -53,14 +53,14 @@ public final class VolumeMigration {
     List<String> wanted = view.names().pods(replicas);
     // A Terminating PVC needs the extra copy even while a size that is too small blocks the
     // migration.
-    boolean terminating = wanted.stream().anyMatch(pod -> TerminatingVolumes.has(view, pod));
-    return (spare && !vote(members, wanted)) || terminating || isDue(view)
+    boolean terminating = wanted.stream().anyMatch(pod -> TerminatingVolumes.isUsedBy(view, pod));
+    return (spare && !areAllVoters(members, wanted)) || terminating || isDue(view)
         ? replicas + 1
         : replicas;
   }
 
   /// Whether all these pods have voting members.
-  public static boolean vote(Map<String, MemberReport.Listed> members, List<String> pods) {
+  public static boolean areAllVoters(Map<String, MemberReport.Listed> members, List<String> pods) {
     return pods.stream()
         .allMatch(
             pod -> Optional.ofNullable(members.get(pod)).filter(m -> !m.learner()).isPresent());
@@ -68,14 +68,14 @@ public final class VolumeMigration {
 
   /// Whether a volume must be migrated and the requested size is large enough for it.
   public static boolean isDue(ClusterView view) {
-    return !WantedSpace.isTooSmall(view) && !pods(view).isEmpty();
+    return !WantedSpace.isTooSmall(view) && !podsToMigrate(view).isEmpty();
   }
 
   /// Whether a volume matches the spec or can be expanded to match. A volume created from the
   /// current spec always matches, even if a webhook changed it, because its replacement would be
   /// changed too.
-  private static boolean suits(ClusterView view, VolumeView volume) {
-    if (isNew(view, volume.madeFrom())) {
+  private static boolean canMatchSpec(ClusterView view, VolumeView volume) {
+    if (isFromCurrentSpec(view, volume.madeFrom())) {
       return true;
     }
     Optional<String> wantedClass = Optional.ofNullable(view.spec().storage().storageClassName());
@@ -94,7 +94,7 @@ public final class VolumeMigration {
 
   /// Whether a spec change excludes every node that can access a pod's volume. Only outdated pods
   /// count, because an up-to-date pod's node was allowed when the pod was scheduled.
-  public static boolean isLeftBehind(ClusterView view, String pod) {
+  public static boolean isOnExcludedNodes(ClusterView view, String pod) {
     boolean excluded =
         Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
             .flatMap(VolumeView::place)
@@ -107,7 +107,7 @@ public final class VolumeMigration {
   private static boolean cannotGrow(ClusterView view, VolumeView volume) {
     String size = view.spec().storage().size();
     boolean refused =
-        Refusals.last(view, new Step.GrowVolume(volume, size))
+        Refusals.lastReason(view, new Step.GrowVolume(volume, size))
             .filter(why -> why.contains(CANNOT_GROW))
             .isPresent();
     return refused
@@ -118,8 +118,8 @@ public final class VolumeMigration {
   }
 
   /// Whether the storage fingerprint of a PVC or StatefulSet matches the current spec.
-  public static boolean isNew(ClusterView view, Optional<String> madeFrom) {
-    return madeFrom.equals(Optional.of(MadeFrom.volumes(view.spec())));
+  public static boolean isFromCurrentSpec(ClusterView view, Optional<String> madeFrom) {
+    return madeFrom.equals(Optional.of(MadeFrom.storageFingerprint(view.spec())));
   }
 
   /// Whether the StatefulSet's PVC template would create volumes that do not match the spec.
@@ -127,6 +127,7 @@ public final class VolumeMigration {
     boolean ofAnotherClass =
         !Objects.equals(set.storageClass().orElse(null), view.spec().storage().storageClassName());
     boolean tooLarge = set.volumeBytes() > WantedSpace.volumeBytes(view);
-    return !isNew(view, set.volumesFrom()) && (ofAnotherClass || tooLarge || isDue(view));
+    return !isFromCurrentSpec(view, set.volumesFrom())
+        && (ofAnotherClass || tooLarge || isDue(view));
   }
 }

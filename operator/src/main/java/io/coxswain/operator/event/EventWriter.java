@@ -38,30 +38,30 @@ public final class EventWriter {
   public record Subject(String namespace, String name, String uid) {}
 
   /// Emits a Normal Event.
-  public void normal(Subject subject, Reason reason, String message) {
+  public void emitNormal(Subject subject, Reason reason, String message) {
     write(event(subject, "Normal", reason, message));
   }
 
   /// Emits a Warning Event, or updates the count of the existing Event for the same failure.
   ///
-  /// @param what a key that is equal for repeats of the same failure
+  /// @param key a key that is equal for repeats of the same failure
   /// @param times how often the failure has occurred
-  public void failure(Subject subject, Reason reason, String message, String what, int times) {
+  public void emitWarning(Subject subject, Reason reason, String message, String key, int times) {
     Event event = event(subject, "Warning", reason, message);
     event.getMetadata().setGenerateName(null);
     event
         .getMetadata()
         .setName(
             "%s.%08x"
-                .formatted(subject.name(), List.of(subject.uid(), reason.name(), what).hashCode()));
+                .formatted(subject.name(), List.of(subject.uid(), reason.name(), key).hashCode()));
     event.setCount(times);
     write(event);
   }
 
   private void write(Event event) {
     try {
-      boolean counts = event.getMetadata().getName() != null;
-      if (!counts || !countAgain(event)) {
+      boolean aggregated = event.getMetadata().getName() != null;
+      if (!aggregated || !updateIfExists(event)) {
         client.resource(event).create();
       }
     } catch (KubernetesClientException failure) {
@@ -74,7 +74,7 @@ public final class EventWriter {
 
   /// Updates an existing Event. Returns false if there is none, as when it has expired after an
   /// hour.
-  private boolean countAgain(Event event) {
+  private boolean updateIfExists(Event event) {
     try {
       client
           .v1()

@@ -185,7 +185,7 @@ public enum Reason {
 
   /// The condition types that use it, or Event.
   public String where() {
-    return where.word();
+    return where.label();
   }
 
   /// The explanation for the documentation.

@@ -12,7 +12,7 @@ public final class TimingEvents {
   private TimingEvents() {}
 
   /// Emits an Event for each change between two timing statuses, which are null if unknown.
-  public static void tell(
+  public static void emit(
       EventWriter events,
       EventWriter.Subject subject,
       @Nullable TimingStatus before,
@@ -20,9 +20,9 @@ public final class TimingEvents {
     if (after == null) {
       return;
     }
-    boolean tuned = after.binding() != null && !after.binding().equals(Binding.FIXED.word());
+    boolean tuned = after.binding() != null && !after.binding().equals(Binding.FIXED.label());
     if (before != null && before.epoch() != after.epoch() && tuned) {
-      events.normal(
+      events.emitNormal(
           subject,
           Reason.TIMING_CHANGED,
           "the leader set the heartbeat interval and election timeout to %d/%d ms; %s"
@@ -30,7 +30,7 @@ public final class TimingEvents {
     }
     for (TimingStatus.Finding old : findings(before)) {
       if (findings(after).stream().noneMatch(now -> isSame(old, now))) {
-        events.normal(
+        events.emitNormal(
             subject,
             Reason.FINDING_ENDED,
             "the finding %s (%s) has cleared; it began at %s"
@@ -40,7 +40,7 @@ public final class TimingEvents {
     for (TimingStatus.Finding now : findings(after)) {
       if (findings(before).stream()
           .noneMatch(old -> isSame(old, now) && old.harmful() == now.harmful())) {
-        begin(events, subject, now);
+        emitFinding(events, subject, now);
       }
     }
   }
@@ -49,14 +49,14 @@ public final class TimingEvents {
     return one.reason().equals(other.reason()) && one.culprit().equals(other.culprit());
   }
 
-  private static void begin(
+  private static void emitFinding(
       EventWriter events, EventWriter.Subject subject, TimingStatus.Finding finding) {
     Reason reason = Reason.ofFinding(finding.reason());
     if (finding.harmful()) {
-      events.failure(
+      events.emitWarning(
           subject, reason, finding.message(), finding.culprit() + " " + finding.since(), 1);
     } else {
-      events.normal(subject, reason, finding.message());
+      events.emitNormal(subject, reason, finding.message());
     }
   }
 

@@ -39,13 +39,13 @@ enum Where {
   TASK("Finished, Succeeded"),
   EVENT("Event");
 
-  private final String word;
+  private final String label;
 
-  Where(String word) {
-    this.word = word;
+  Where(String label) {
+    this.label = label;
   }
 
-  String word() {
-    return word;
+  String label() {
+    return label;
   }
 }

@@ -50,10 +50,10 @@ public final class OutsideFailures extends TurboFilter {
   private static Optional<String> reason(@Nullable Throwable failure) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
-    return causes.reversed().stream().flatMap(cause -> words(cause).stream()).findFirst();
+    return causes.reversed().stream().flatMap(cause -> externalMessage(cause).stream()).findFirst();
   }
 
-  private static Optional<String> words(Throwable cause) {
+  private static Optional<String> externalMessage(Throwable cause) {
     return switch (cause) {
       case KubernetesClientException refusal when refusal.getCode() > 0 ->
           Optional.ofNullable(refusal.getStatus())

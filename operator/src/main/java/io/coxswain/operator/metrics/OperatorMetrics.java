@@ -81,8 +81,8 @@ public final class OperatorMetrics implements AutoCloseable {
   }
 
   /// Registers a gauge whose supplier is called at every scrape.
-  public void gauge(Metric metric, Supplier<Number> now, String... labelValues) {
-    Gauge.builder(metric.meterName(), now)
+  public void gauge(Metric metric, Supplier<Number> value, String... labelValues) {
+    Gauge.builder(metric.meterName(), value)
         .description(metric.help())
         .tags(tags(metric, labelValues))
         .register(registry);

@@ -35,7 +35,7 @@ final class AuxiliaryPodViews {
             .map(ContainerState::getTerminated)
             .filter(end -> end.getExitCode() == 0);
     String phase = success.isPresent() ? "Succeeded" : String.valueOf(status.getPhase());
-    String words =
+    String message =
         success
             .map(AuxiliaryPodViews::message)
             .or(() ->
@@ -47,7 +47,7 @@ final class AuxiliaryPodViews {
             .or(() -> phase.equals("Pending") ? failedMount.get() : Optional.empty())
             .orElse("");
     return new AuxiliaryPodView(
-        kind, Views.of(pod), phase, words, unchangedFor(pod, status, now), Optional.empty());
+        kind, Views.of(pod), phase, message, unchangedFor(pod, status, now), Optional.empty());
   }
 
   private static String eviction(Pod pod, PodStatus status) {

@@ -37,7 +37,7 @@ final class AuxiliaryReader {
   private static final Logger LOG = LoggerFactory.getLogger(AuxiliaryReader.class);
 
   private final KubernetesClient client;
-  private final AtomicReference<String> told = new AtomicReference<>("");
+  private final AtomicReference<String> lastLoggedError = new AtomicReference<>("");
 
   AuxiliaryReader(KubernetesClient client) {
     this.client = client;
@@ -74,7 +74,7 @@ final class AuxiliaryReader {
             .getItems()) {
       Stream.of(AuxiliaryPod.values())
           .filter(kind ->
-              kind.word().equals(pod.getMetadata().getLabels().get(AuxiliaryPod.KIND_LABEL)))
+              kind.label().equals(pod.getMetadata().getLabels().get(AuxiliaryPod.KIND_LABEL)))
           .forEach(kind -> pods.add(AuxiliaryPodViews.of(kind, pod, now, () -> failedMount(pod))));
     }
     if (!backsUp(cluster)
@@ -101,14 +101,14 @@ final class AuxiliaryReader {
   /// The on-demand StoreBackups that are still pending; empty if they could not be listed.
   ///
   /// @param namespace empty for all namespaces
-  Optional<List<BackupView>> requested(Optional<String> namespace) {
+  Optional<List<BackupView>> requestedBackups(Optional<String> namespace) {
     var all = client.resources(UntypedStoreBackup.class);
     return backups(() ->
             (namespace.isPresent() ? all.inNamespace(namespace.get()) : all.inAnyNamespace())
                 .withoutLabel(BackupView.SCHEDULED_LABEL)
                 .list()
                 .getItems())
-        .map(found -> found.stream().filter(BackupView::isOpen).toList());
+        .map(found -> found.stream().filter(BackupView::isPending).toList());
   }
 
   private Optional<List<BackupView>> backups(Supplier<List<UntypedStoreBackup>> list) {
@@ -116,7 +116,7 @@ final class AuxiliaryReader {
       return Optional.of(list.get().stream().map(StoreBackupReader::view).toList());
     } catch (KubernetesClientException unreadable) {
       String why = ApiErrors.describe(unreadable);
-      if (!why.equals(told.getAndSet(why))) {
+      if (!why.equals(lastLoggedError.getAndSet(why))) {
         LOG.atWarn()
             .addKeyValue("reason", why)
             .addKeyValue("remedy", "if the CRD is missing: " + DefinitionCheck.REMEDY)
@@ -163,11 +163,11 @@ final class AuxiliaryReader {
         found.kind(),
         pod,
         found.phase(),
-        found.words(),
+        found.message(),
         found.unchangedFor(),
         pod.address()
             .filter(_ -> pod.running() && !pod.deleting())
-            .flatMap(address -> AuxiliaryClient.report(address, empty))
+            .flatMap(address -> AuxiliaryClient.fetchReport(address, empty))
             .map(Message.Builder::build));
   }
 }

@@ -50,9 +50,9 @@ final class KubernetesReader {
 
   /// Limits how many clusters are read concurrently. Each sends about a dozen parallel requests,
   /// and the API server accepts a hundred per connection.
-  private static final int READ_AT_ONCE = 5;
+  private static final int CONCURRENT_READS_MAX = 5;
 
-  private final ReadLimiter turns = new ReadLimiter(READ_AT_ONCE);
+  private final ReadLimiter limiter = new ReadLimiter(CONCURRENT_READS_MAX);
   private final KubernetesClient client;
   private final OpenTasks tasks;
   private final Function<ConfigMap, GenesisView> genesisOf;
@@ -64,9 +64,9 @@ final class KubernetesReader {
     this.tasks = new OpenTasks(client);
   }
 
-  /// See [OpenTasks#open].
+  /// See [OpenTasks#list].
   Optional<List<TaskView>> tasks(Optional<String> namespace) {
-    return tasks.open(namespace);
+    return tasks.list(namespace);
   }
 
   Optional<UntypedStoreCluster> cluster(ClusterNames names) {
@@ -84,7 +84,7 @@ final class KubernetesReader {
   /// @param sources the external Secrets that certificates are copied from
   /// @param unreadable the objects of both lists that could not be read, with the API server's
   ///     error
-  /// @param refusals the Events of pods that could not be created
+  /// @param failedCreateEvents the Events of pods that could not be created
   /// @param tasks the unfinished StoreTasks; empty if they could not be listed
   record Belongings(
       Optional<StatefulSet> statefulSet,
@@ -94,9 +94,9 @@ final class KubernetesReader {
       Map<ObjectView.Key, String> unreadable,
       List<Pod> pods,
       List<PersistentVolumeClaim> volumes,
-      List<Event> refusals,
+      List<Event> failedCreateEvents,
       Optional<List<TaskView>> tasks) {
-    static final Belongings UNSEEN =
+    static final Belongings NOT_READ =
         new Belongings(
             Optional.empty(),
             Optional.empty(),
@@ -127,7 +127,7 @@ final class KubernetesReader {
               .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
           pods,
           volumes,
-          refusals,
+          failedCreateEvents,
           tasks);
     }
   }
@@ -140,10 +140,10 @@ final class KubernetesReader {
   ///
   /// @param withSecrets whether the spec enables TLS. A cluster that never used TLS needs no
   ///     permission to read Secrets.
-  Belongings belongings(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
+  Belongings readOwnedObjects(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
-    return turns
-        .take(() -> read(names, cluster, withSecrets))
+    return limiter
+        .withPermit(() -> read(names, cluster, withSecrets))
         .without(unwanted(names, spec), cluster.uid());
   }
 
@@ -163,59 +163,62 @@ final class KubernetesReader {
 
   private Belongings read(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
-    CompletableFuture<Optional<StatefulSet>> statefulSet = begin(() -> statefulSet(names));
+    CompletableFuture<Optional<StatefulSet>> statefulSet = readAsync(() -> statefulSet(names));
     CompletableFuture<Optional<ConfigMap>> genesis =
         statefulSet.thenApplyAsync(_ -> genesis(names), Thread::startVirtualThread);
     CompletableFuture<Optional<List<TaskView>>> open =
-        begin(() -> tasks(Optional.of(names.namespace())));
-    CompletableFuture<List<Pod>> pods = begin(() -> pods(names));
+        readAsync(() -> tasks(Optional.of(names.namespace())));
+    CompletableFuture<List<Pod>> pods = readAsync(() -> pods(names));
     CompletableFuture<List<PersistentVolumeClaim>> volumes =
         pods.thenApplyAsync(_ -> volumes(names), Thread::startVirtualThread);
     Map<ObjectView.Key, String> unreadable = new ConcurrentHashMap<>();
     List<CompletableFuture<Optional<HasMetadata>>> others =
-        new ArrayList<>(begin(others(names), unreadable));
-    if (withSecrets || end(genesis).map(genesisOf).filter(GenesisView::tls).isPresent()) {
+        new ArrayList<>(readAsync(baseObjectReads(names), unreadable));
+    if (withSecrets || await(genesis).map(genesisOf).filter(GenesisView::tls).isPresent()) {
       Stream<String> ofUsers =
           spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
       others.addAll(
-          begin(secrets(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
-      others.addAll(begin(certificates(names), unreadable));
+          readAsync(secrets(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
+      others.addAll(readAsync(certificates(names), unreadable));
     }
-    others.addAll(begin(ofHelpers(names, cluster), unreadable));
-    List<HasMetadata> readOthers = present(others);
+    others.addAll(readAsync(helperReads(names, cluster), unreadable));
+    List<HasMetadata> readOthers = awaitExisting(others);
     // Read these after the Certificates, so that the Secret of a ready Certificate is seen.
     List<HasMetadata> sources =
-        present(
-            begin(
+        awaitExisting(
+            readAsync(
                 secrets(names, CertificateSources.secretNames(names, spec).stream()), unreadable));
     boolean podsMissing =
-        end(statefulSet).filter(set -> set.getSpec().getReplicas() > end(pods).size()).isPresent();
+        await(statefulSet)
+            .filter(set -> set.getSpec().getReplicas() > await(pods).size())
+            .isPresent();
     return new Belongings(
-        end(statefulSet),
-        end(genesis),
+        await(statefulSet),
+        await(genesis),
         readOthers,
         sources,
         unreadable,
-        end(pods),
-        end(volumes),
-        podsMissing ? refusals(names) : List.of(),
-        end(open).map(all -> all.stream().filter(task -> task.isAbout(names)).toList()));
+        await(pods),
+        await(volumes),
+        podsMissing ? failedCreateEvents(names) : List.of(),
+        await(open).map(all -> all.stream().filter(task -> task.targets(names)).toList()));
   }
 
-  private static List<CompletableFuture<Optional<HasMetadata>>> begin(
+  private static List<CompletableFuture<Optional<HasMetadata>>> readAsync(
       Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> reads,
       Map<ObjectView.Key, String> unreadable) {
     return reads.entrySet().stream()
-        .map(read -> begin(() -> readable(read.getKey(), read.getValue(), unreadable)))
+        .map(read -> readAsync(() -> tryRead(read.getKey(), read.getValue(), unreadable)))
         .toList();
   }
 
-  private static List<HasMetadata> present(List<CompletableFuture<Optional<HasMetadata>>> reads) {
-    return reads.stream().map(KubernetesReader::end).flatMap(Optional::stream).toList();
+  private static List<HasMetadata> awaitExisting(
+      List<CompletableFuture<Optional<HasMetadata>>> reads) {
+    return reads.stream().map(KubernetesReader::await).flatMap(Optional::stream).toList();
   }
 
   /// Records a failed read in `unreadable`, because the reconcile can continue without the object.
-  private static Optional<HasMetadata> readable(
+  private static Optional<HasMetadata> tryRead(
       ObjectView.Key key,
       Supplier<Optional<HasMetadata>> read,
       Map<ObjectView.Key, String> unreadable) {
@@ -227,12 +230,12 @@ final class KubernetesReader {
     }
   }
 
-  private static <T> CompletableFuture<T> begin(Supplier<T> read) {
+  private static <T> CompletableFuture<T> readAsync(Supplier<T> read) {
     return CompletableFuture.supplyAsync(read, Thread::startVirtualThread);
   }
 
   /// Waits for a read, and rethrows its exception unwrapped.
-  private static <T> T end(CompletableFuture<T> read) {
+  private static <T> T await(CompletableFuture<T> read) {
     try {
       return read.join();
     } catch (CompletionException failed) {
@@ -264,7 +267,7 @@ final class KubernetesReader {
 
   /// Lists the StatefulSet's FailedCreate Events. A failure is ignored, because the Events only
   /// explain why pods are missing.
-  private List<Event> refusals(ClusterNames names) {
+  private List<Event> failedCreateEvents(ClusterNames names) {
     try {
       return client
           .v1()
@@ -290,10 +293,10 @@ final class KubernetesReader {
     // List concurrently, because each consistent LIST may wait 100 ms for the API server's watch
     // cache.
     CompletableFuture<List<PersistentVolumeClaim>> unlabelled =
-        begin(() -> claims.withoutLabel(ClusterNames.CLUSTER_LABEL).list().getItems());
+        readAsync(() -> claims.withoutLabel(ClusterNames.CLUSTER_LABEL).list().getItems());
     return Stream.concat(
             claims.withLabels(names.selector()).list().getItems().stream(),
-            end(unlabelled).stream())
+            await(unlabelled).stream())
         .filter(claim -> claim.getMetadata().getName().startsWith(prefix))
         .filter(claim ->
             names.ordinal(claim.getMetadata().getName().substring(prefix.length())).isPresent())
@@ -305,7 +308,7 @@ final class KubernetesReader {
         client.configMaps().inNamespace(names.namespace()).withName(names.genesisConfig()).get());
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> others(ClusterNames names) {
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> baseObjectReads(ClusterNames names) {
     String namespace = names.namespace();
     return Map.of(
         new ObjectView.Key("ServiceAccount", names.serviceAccount()),
@@ -333,7 +336,7 @@ final class KubernetesReader {
                 names.helperNetworkPolicy()));
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> ofHelpers(
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> helperReads(
       ClusterNames names, StoreClusterView cluster) {
     Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> reads = new HashMap<>();
     BiConsumer<Class<? extends HasMetadata>, String> add =

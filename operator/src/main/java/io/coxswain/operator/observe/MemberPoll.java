@@ -76,9 +76,9 @@ public final class MemberPoll {
   /// seconds, even if the old one hangs.
   ///
   /// @param electionMillis the election timeout from the status, which scales the deadlines
-  SortedMap<String, Answer<MemberReport>> ask(
+  SortedMap<String, Answer<MemberReport>> poll(
       Collection<PodView> pods, StoreAccess access, long electionMillis) {
-    StoreAdmin timed = store.following(electionMillis);
+    StoreAdmin timed = store.forElectionTimeout(electionMillis);
     Map<String, Answer<MemberReport>> answers = new ConcurrentHashMap<>();
     CompletableFuture<@Nullable Void> leaderAnswered = new CompletableFuture<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
@@ -92,20 +92,20 @@ public final class MemberPoll {
                 () -> {
                   Answer<MemberReport> answer = timed.describe(endpoint.get());
                   answers.put(pod.name(), answer);
-                  if (answer.answer().filter(report -> report.raft().leading()).isPresent()) {
+                  if (answer.response().filter(report -> report.raft().leading()).isPresent()) {
                     leaderAnswered.complete(null);
                   }
                 },
                 executor));
       }
     }
-    CompletableFuture<?> enough =
+    CompletableFuture<?> gracePeriod =
         leaderAnswered.thenRunAsync(
             () -> {},
             CompletableFuture.delayedExecutor(
-                timed.deadlines().afterTheLeader().toMillis(), TimeUnit.MILLISECONDS, executor));
+                timed.deadlines().followerGrace().toMillis(), TimeUnit.MILLISECONDS, executor));
     CompletableFuture.anyOf(
-            CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)), enough)
+            CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)), gracePeriod)
         .join();
     SortedMap<String, Answer<MemberReport>> known = new TreeMap<>(answers);
     pods.forEach(pod ->
@@ -130,8 +130,8 @@ public final class MemberPoll {
       Known known,
       StoreAccess access) {
     return answers.entrySet().stream()
-        .filter(entry -> entry.getValue().answer().filter(r -> r.raft().leading()).isPresent())
-        .map(entry -> Map.entry(entry.getKey(), entry.getValue().answer().orElseThrow()))
+        .filter(entry -> entry.getValue().response().filter(r -> r.raft().leading()).isPresent())
+        .map(entry -> Map.entry(entry.getKey(), entry.getValue().response().orElseThrow()))
         .max(Map.Entry.comparingByValue(known.leaderOrder()))
         .map(entry ->
             leaderView(
@@ -139,7 +139,7 @@ public final class MemberPoll {
                 entry.getValue(),
                 Optional.ofNullable(pods.get(entry.getKey()))
                     .flatMap(pod -> endpoint(access, pod))
-                    .filter(endpoint -> proven(entry.getValue(), endpoint)),
+                    .filter(endpoint -> confirmLeader(entry.getValue(), endpoint)),
                 known));
   }
 
@@ -159,9 +159,9 @@ public final class MemberPoll {
   }
 
   /// Polls peer ports concurrently, and returns the responses under the same keys.
-  SortedMap<String, Answer<MemberReport>> askPeers(
+  SortedMap<String, Answer<MemberReport>> pollPeers(
       Map<String, Endpoint> peers, long electionMillis) {
-    StoreAdmin timed = store.following(electionMillis);
+    StoreAdmin timed = store.forElectionTimeout(electionMillis);
     Map<String, CompletableFuture<Answer<MemberReport>>> calls = new HashMap<>();
     peers.forEach((url, peer) ->
         calls.put(url, CompletableFuture.supplyAsync(() -> timed.describePeer(peer), executor)));
@@ -182,24 +182,24 @@ public final class MemberPoll {
             .filter(state -> now.equals(Optional.of(state.summary())))
             .or(() ->
                 now.flatMap(_ -> endpoint)
-                    .flatMap(member -> following(report).auth(member).answer()));
+                    .flatMap(member -> clientFor(report).describeAuth(member).response()));
   }
 
   /// Fetches the tenants only if the leader reports that there are some.
   private Optional<List<Tenant>> tenants(MemberReport report, Optional<Endpoint> endpoint) {
     return report.hasTenants()
-        ? endpoint.flatMap(member -> following(report).tenants(member).answer())
+        ? endpoint.flatMap(member -> clientFor(report).listTenants(member).response())
         : Optional.of(List.of());
   }
 
-  StoreAdmin following(MemberReport report) {
-    return store.following(report.timing().millis().electionMillis());
+  StoreAdmin clientFor(MemberReport report) {
+    return store.forElectionTimeout(report.timing().millis().electionMillis());
   }
 
-  boolean proven(MemberReport report, Endpoint endpoint) {
-    return following(report)
-        .confirm(endpoint)
-        .answer()
+  boolean confirmLeader(MemberReport report, Endpoint endpoint) {
+    return clientFor(report)
+        .confirmLeader(endpoint)
+        .response()
         .filter(read -> read.confirms(report))
         .isPresent();
   }

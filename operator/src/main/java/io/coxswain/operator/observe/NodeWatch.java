@@ -31,12 +31,12 @@ public final class NodeWatch implements AutoCloseable {
 
   /// The size limit of the affinity cache. Entries need no expiry, because a volume's node affinity
   /// never changes.
-  private static final int PLACES_MAX = 50_000;
+  private static final int AFFINITIES_MAX = 50_000;
 
   private final KubernetesClient client;
   private final LongSupplier upMillis;
   private final SharedIndexInformer<Node> informer;
-  private final Map<String, Optional<VolumePlace>> places = new ConcurrentHashMap<>();
+  private final Map<String, Optional<VolumePlace>> affinities = new ConcurrentHashMap<>();
   private volatile long watchedMillis;
 
   /// @param upMillis a monotonic clock, in milliseconds
@@ -80,16 +80,16 @@ public final class NodeWatch implements AutoCloseable {
   }
 
   /// The node affinity of a PVC's volume; empty if it has none or it is unknown.
-  Optional<VolumePlace> place(PersistentVolumeClaim claim) {
+  Optional<VolumePlace> nodeAffinity(PersistentVolumeClaim claim) {
     String volume = claim.getSpec().getVolumeName();
     if (volume == null || volume.isEmpty() || !informer.hasSynced()) {
       return Optional.empty();
     }
-    if (places.size() >= PLACES_MAX) {
-      places.clear();
+    if (affinities.size() >= AFFINITIES_MAX) {
+      affinities.clear();
     }
     try {
-      return places.computeIfAbsent(
+      return affinities.computeIfAbsent(
           claim.getMetadata().getUid() + " " + volume, _ -> read(claim, volume));
     } catch (KubernetesClientException failed) {
       LOG.debug("cannot read a PersistentVolume until the next reconcile", failed);

@@ -49,7 +49,7 @@ public final class Observer {
   private final SpecFieldsReader specFields;
   private final NodeWatch nodeWatch;
   private final MemberPoll members;
-  private final Words words;
+  private final Words formats;
   private final Clock clock;
   private final Platform platform;
   private final LongSupplier upMillis;
@@ -69,17 +69,17 @@ public final class Observer {
       KubernetesClient client,
       NodeWatch nodeWatch,
       MemberPoll members,
-      Words words,
+      Words formats,
       Clock clock,
       LongSupplier upMillis,
       Platform platform) {
     this.platform = platform;
-    this.kubernetes = new KubernetesReader(client, words.genesis());
+    this.kubernetes = new KubernetesReader(client, formats.genesis());
     this.helpers = new AuxiliaryReader(client);
     this.specFields = new SpecFieldsReader(client);
     this.nodeWatch = nodeWatch;
     this.members = members;
-    this.words = words;
+    this.formats = formats;
     this.clock = clock;
     this.upMillis = upMillis;
   }
@@ -89,24 +89,25 @@ public final class Observer {
   /// @param memory looks up the memory of a StoreCluster by its UID
   public Optional<ClusterView> observe(ClusterNames names, Function<String, ClusterMemory> memory) {
     return recent
-        .of(names, upMillis.getAsLong())
+        .get(names, upMillis.getAsLong())
         .or(() -> read(names))
         .map(found -> view(names, found, memory.apply(found.cluster().uid())));
   }
 
   private Optional<RecentReads.Found> read(ClusterNames names) {
-    long turn = recent.begin(names, upMillis.getAsLong());
-    Optional<RecentReads.Found> found = staying(names).map(untyped -> read(names, untyped));
-    found.ifPresent(read -> recent.end(names, turn, read));
+    long readId = recent.beginRead(names, upMillis.getAsLong());
+    Optional<RecentReads.Found> found = activeCluster(names).map(untyped -> read(names, untyped));
+    found.ifPresent(read -> recent.completeRead(names, readId, read));
     return found;
   }
 
   private RecentReads.Found read(ClusterNames names, UntypedStoreCluster untyped) {
     StoreClusterView cluster = cluster(names, untyped);
-    KubernetesReader.Belongings read = kubernetes.belongings(names, cluster, wantsTls(untyped));
+    KubernetesReader.Belongings read =
+        kubernetes.readOwnedObjects(names, cluster, wantsTls(untyped));
     return new RecentReads.Found(
         cluster,
-        belongings(
+        ownedObjects(
             names,
             read,
             helpers.read(names, cluster, read.tasks().orElse(List.of()), clock.instant()),
@@ -114,7 +115,7 @@ public final class Observer {
   }
 
   /// Observes the live state as if the given StoreCluster were applied, without cache or memory.
-  public ClusterView suppose(UntypedStoreCluster cluster) {
+  public ClusterView observeAsIf(UntypedStoreCluster cluster) {
     ClusterNames names =
         new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
     return view(names, read(names, cluster), ClusterMemory.EMPTY);
@@ -126,7 +127,7 @@ public final class Observer {
     return cluster.getSpec() != null && cluster.getSpec().hasNonNull("tls");
   }
 
-  private Optional<UntypedStoreCluster> staying(ClusterNames names) {
+  private Optional<UntypedStoreCluster> activeCluster(ClusterNames names) {
     return kubernetes
         .cluster(names)
         .filter(cluster -> cluster.getMetadata().getDeletionTimestamp() == null);
@@ -134,40 +135,40 @@ public final class Observer {
 
   /// Whether the next view will use cached Kubernetes objects. No change may be based on such a
   /// view.
-  public boolean remembers(ClusterNames names) {
-    return recent.of(names, upMillis.getAsLong()).isPresent();
+  public boolean hasCachedRead(ClusterNames names) {
+    return recent.get(names, upMillis.getAsLong()).isPresent();
   }
 
   /// Sets how long the last read may be reused unless it is invalidated. Zero discards it.
-  public void keep(ClusterNames names, Duration time) {
-    recent.keep(names, time.toMillis());
+  public void setCacheTtl(ClusterNames names, Duration time) {
+    recent.setTtl(names, time.toMillis());
   }
 
   /// Discards a cluster's cached read, because one of its objects has changed or is about to.
-  public void changed(ClusterNames names) {
-    recent.changed(names);
+  public void invalidateCache(ClusterNames names) {
+    recent.invalidate(names);
   }
 
   /// Discards the cached read if it has another version of the StoreCluster.
-  public void seen(ClusterNames names, String resourceVersion) {
-    recent.seen(names, resourceVersion);
+  public void invalidateCacheIfStale(ClusterNames names, String resourceVersion) {
+    recent.invalidateIfStale(names, resourceVersion);
   }
 
   /// Updates the cached StoreCluster after the operator has written only its status.
-  public void written(ClusterNames names, UntypedStoreCluster now) {
-    recent.written(names, cluster(names, now));
+  public void onStatusWritten(ClusterNames names, UntypedStoreCluster now) {
+    recent.onStatusWritten(names, cluster(names, now));
   }
 
   /// Observes only the StoreCluster, which works even when its other objects cannot be read.
   /// Returns empty if it is deleted or being deleted.
-  public Optional<ClusterView> observeAlone(ClusterNames names) {
-    return staying(names)
+  public Optional<ClusterView> observeResourceOnly(ClusterNames names) {
+    return activeCluster(names)
         .map(cluster ->
             new RecentReads.Found(
                 cluster(names, cluster),
-                belongings(
+                ownedObjects(
                     names,
-                    KubernetesReader.Belongings.UNSEEN,
+                    KubernetesReader.Belongings.NOT_READ,
                     AuxiliaryView.NONE,
                     SpecFields.NONE)))
         .map(found -> view(names, found, ClusterMemory.EMPTY));
@@ -184,22 +185,22 @@ public final class Observer {
   ///
   /// @param namespace empty for all namespaces
   public Optional<List<BackupView>> requestedBackups(Optional<String> namespace) {
-    return helpers.requested(namespace);
+    return helpers.requestedBackups(namespace);
   }
 
   /// Whether the StoreCluster exists and is not being deleted.
   public boolean exists(ClusterNames names) {
-    return staying(names).isPresent();
+    return activeCluster(names).isPresent();
   }
 
   private StoreClusterView cluster(ClusterNames names, UntypedStoreCluster cluster) {
     return StoreClusterView.of(cluster, status(names, cluster));
   }
 
-  private OwnedObjects belongings(
+  private OwnedObjects ownedObjects(
       ClusterNames names,
       KubernetesReader.Belongings read,
-      AuxiliaryView beside,
+      AuxiliaryView auxiliary,
       SpecFields fields) {
     SortedMap<String, PodView> pods = new TreeMap<>();
     read.pods().stream()
@@ -208,38 +209,38 @@ public final class Observer {
         .forEach(pod -> pods.put(pod.name(), pod));
     SortedMap<String, VolumeView> volumes = new TreeMap<>();
     read.volumes().stream()
-        .map(claim -> VolumeViews.of(names, claim, nodeWatch.place(claim)))
+        .map(claim -> VolumeViews.of(names, claim, nodeWatch.nodeAffinity(claim)))
         .forEach(volume -> volumes.put(volume.name(), volume));
     return new OwnedObjects(
         read.statefulSet().map(Views::of),
-        read.genesis().map(words.genesis()),
+        read.genesis().map(formats.genesis()),
         pods,
-        PodBlockers.of(read.pods(), nodeWatch.nodes(), read.refusals(), clock.instant()),
+        PodBlockers.of(read.pods(), nodeWatch.nodes(), read.failedCreateEvents(), clock.instant()),
         volumes,
         Stream.<Stream<? extends HasMetadata>>of(
                 read.others().stream(), read.statefulSet().stream(), read.genesis().stream())
             .<HasMetadata>flatMap(Function.identity())
-            .map(object -> Views.of(names, object, words.hashAnnotation()))
+            .map(object -> Views.of(names, object, formats.hashAnnotation()))
             .toList(),
         SecretView.byName(read.others()),
         Views.sources(read.sources(), read.others()),
         read.unreadable(),
         read.tasks(),
-        beside,
+        auxiliary,
         Views.minAvailable(read.others()),
         fields);
   }
 
   private ClusterView view(ClusterNames names, RecentReads.Found found, ClusterMemory memory) {
     StoreClusterView cluster = found.cluster();
-    OwnedObjects belongings = found.belongings();
-    StoreAccess access = StoreAccess.of(names, belongings.secrets());
+    OwnedObjects owned = found.ownedObjects();
+    StoreAccess access = StoreAccess.of(names, owned.secrets());
     TimingStatus timing = cluster.status().timing();
     SortedMap<String, Answer<MemberReport>> answers =
         stopsForRestore(found)
-            ? MemberPoll.skip(belongings.pods().keySet(), "it is stopping for a restore")
-            : members.ask(
-                belongings.pods().values(), access, timing == null ? 0 : timing.electionMillis());
+            ? MemberPoll.skip(owned.pods().keySet(), "it is stopping for a restore")
+            : members.poll(
+                owned.pods().values(), access, timing == null ? 0 : timing.electionMillis());
     boolean hasSite = cluster.spec().spec().site() != null;
     ClusterView local =
         ClusterViewBuilder.builder()
@@ -251,35 +252,35 @@ public final class Observer {
             .resourceVersion(cluster.resourceVersion())
             .spec(cluster.spec().spec())
             .specProblems(cluster.spec().problems())
-            .specFields(belongings.specFields())
+            .specFields(owned.specFields())
             .status(cluster.status())
             .annotations(cluster.annotations())
-            .tasks(belongings.tasks())
-            .statefulSet(belongings.statefulSet())
-            .genesis(belongings.genesis())
-            .pods(belongings.pods())
-            .hindrances(belongings.hindrances())
-            .volumes(belongings.volumes())
+            .tasks(owned.tasks())
+            .statefulSet(owned.statefulSet())
+            .genesis(owned.genesis())
+            .pods(owned.pods())
+            .podBlockers(owned.podBlockers())
+            .volumes(owned.volumes())
             .nodes(nodeWatch.nodes())
             .platform(platform)
-            .objects(belongings.objects())
-            .secrets(belongings.secrets())
-            .sources(belongings.sources())
-            .unreadable(belongings.unreadable())
+            .objects(owned.objects())
+            .secrets(owned.secrets())
+            .sources(owned.sources())
+            .unreadable(owned.unreadable())
             .answers(answers)
             .leader(
                 hasSite
                     ? Optional.empty()
                     : members.leader(
                         answers,
-                        belongings.pods(),
+                        owned.pods(),
                         MemberPoll.Known.of(cluster.annotations(), cluster.status(), memory),
                         access))
             .memory(memory)
-            .helpers(AuxiliaryReader.withReports(belongings.helpers()))
+            .helpers(AuxiliaryReader.withReports(owned.helpers()))
             .sites(SitesView.NONE)
             .build();
-    return hasSite ? SitePoll.complete(members, local, belongings.minAvailable()) : local;
+    return hasSite ? SitePoll.complete(members, local, owned.minAvailable()) : local;
   }
 
   /// Members that are stopping for a restore are not polled. A request to a pod that has just lost
@@ -288,7 +289,7 @@ public final class Observer {
     RestoreStatus restore = found.cluster().status().restore();
     return restore != null
         && restore.phase() == RestoreStatus.Phase.RUNNING
-        && found.belongings().statefulSet().filter(set -> set.replicas() == 0).isPresent();
+        && found.ownedObjects().statefulSet().filter(set -> set.replicas() == 0).isPresent();
   }
 
   /// Parses the status. Invalid fields are logged only once, because they can persist if another

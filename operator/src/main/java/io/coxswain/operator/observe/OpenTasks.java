@@ -20,14 +20,14 @@ final class OpenTasks {
   private final KubernetesClient client;
 
   /// The failure that was logged last; empty after a successful list.
-  private final AtomicReference<String> told = new AtomicReference<>("");
+  private final AtomicReference<String> lastLoggedError = new AtomicReference<>("");
 
   OpenTasks(KubernetesClient client) {
     this.client = client;
   }
 
   /// The unfinished tasks, oldest first. Empty means that they are unknown because the list failed, not that there are none.
-  Optional<List<TaskView>> open(Optional<String> namespace) {
+  Optional<List<TaskView>> list(Optional<String> namespace) {
     var tasks = client.resources(UntypedStoreTask.class);
     try {
       List<UntypedStoreTask> found =
@@ -35,15 +35,15 @@ final class OpenTasks {
               .map(name -> tasks.inNamespace(name).list())
               .orElseGet(() -> tasks.inAnyNamespace().list())
               .getItems();
-      told.set("");
+      lastLoggedError.set("");
       return Optional.of(
           found.stream()
               .map(StoreTaskReader::view)
-              .filter(TaskView::isOpen)
+              .filter(TaskView::isUnfinished)
               .sorted(Comparator.comparing(TaskView::createdAt).thenComparing(TaskView::name))
               .toList());
     } catch (KubernetesClientException unreadable) {
-      tell(
+      logOnce(
           unreadable.getCode() == HttpURLConnection.HTTP_NOT_FOUND
               ? "the StoreTask CRD is not installed, and helm upgrade does not add CRDs; run"
                   + " kubectl apply --server-side --force-conflicts -f helm/coxswain/crds"
@@ -52,8 +52,8 @@ final class OpenTasks {
     }
   }
 
-  private void tell(String why) {
-    if (!why.equals(told.getAndSet(why))) {
+  private void logOnce(String why) {
+    if (!why.equals(lastLoggedError.getAndSet(why))) {
       LOG.atWarn()
           .addKeyValue("reason", why)
           .log("cannot list StoreTasks, so no task makes progress");

@@ -21,7 +21,7 @@ record OwnedObjects(
     Optional<StatefulSetView> statefulSet,
     Optional<GenesisView> genesis,
     SortedMap<String, PodView> pods,
-    SortedMap<String, String> hindrances,
+    SortedMap<String, String> podBlockers,
     SortedMap<String, VolumeView> volumes,
     List<ObjectView> objects,
     Map<String, SecretView> secrets,

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /// cannot start.
 final class PodBlockers {
   /// A pod that waits for its volume or a new node is briefly unschedulable, which is not reported.
-  private static final Duration SCHEDULED_WITHIN = Duration.ofSeconds(10);
+  private static final Duration SCHEDULING_GRACE = Duration.ofSeconds(10);
 
   /// The StatefulSet controller retries at least every 1000 s, so an older FailedCreate Event is
   /// obsolete.
-  private static final Duration REFUSED_WITHIN = Duration.ofMinutes(20);
+  private static final Duration EVENT_AGE_MAX = Duration.ofMinutes(20);
 
   private static final Set<String> WAITING =
       Set.of(
@@ -66,49 +66,49 @@ final class PodBlockers {
     for (Pod pod : pods) {
       String name = pod.getMetadata().getName();
       found.remove(name);
-      unscheduled(pod, now)
-          .or(() -> abandoned(pod, nodes))
-          .or(() -> waiting(pod))
+      unschedulableReason(pod, now)
+          .or(() -> unreachableNodeReason(pod, nodes))
+          .or(() -> waitingReason(pod))
           .ifPresent(why -> found.put(name, why));
     }
     return found;
   }
 
   private static boolean isRecent(@Nullable String time, Instant now) {
-    return time == null || Instant.parse(time).plus(REFUSED_WITHIN).isAfter(now);
+    return time == null || Instant.parse(time).plus(EVENT_AGE_MAX).isAfter(now);
   }
 
-  private static Optional<String> unscheduled(Pod pod, Instant now) {
+  private static Optional<String> unschedulableReason(Pod pod, Instant now) {
     return Optional.ofNullable(pod.getStatus())
         .map(status -> status.getConditions())
         .orElse(List.of())
         .stream()
         .filter(condition -> "PodScheduled".equals(condition.getType()))
         .filter(condition -> "Unschedulable".equals(condition.getReason()))
-        .filter(condition -> lasting(condition, now))
+        .filter(condition -> isPastGrace(condition, now))
         .map(condition -> "the pod is unschedulable: " + condition.getMessage())
         .findFirst();
   }
 
   /// Kubernetes keeps the pods of an unreachable node until an administrator declares the node
   /// lost.
-  private static Optional<String> abandoned(Pod pod, Map<String, NodeView> nodes) {
+  private static Optional<String> unreachableNodeReason(Pod pod, Map<String, NodeView> nodes) {
     return Optional.ofNullable(pod.getSpec())
         .flatMap(spec -> Optional.ofNullable(spec.getNodeName()))
         .flatMap(node -> Optional.ofNullable(nodes.get(node)))
-        .filter(node -> !node.answers())
+        .filter(node -> !node.reachable())
         .map(node ->
             "its node %s is unreachable; if the node is permanently lost, run kubectl delete node %s"
                 .formatted(node.name(), node.name()));
   }
 
-  private static boolean lasting(PodCondition condition, Instant now) {
+  private static boolean isPastGrace(PodCondition condition, Instant now) {
     String since = condition.getLastTransitionTime();
-    return since == null || Instant.parse(since).plus(SCHEDULED_WITHIN).isBefore(now);
+    return since == null || Instant.parse(since).plus(SCHEDULING_GRACE).isBefore(now);
   }
 
   /// A sidecar or an injected init container that cannot start blocks the pod too, and is named.
-  private static Optional<String> waiting(Pod pod) {
+  private static Optional<String> waitingReason(Pod pod) {
     return Optional.ofNullable(pod.getStatus()).stream()
         .flatMap(status ->
             Stream.concat(
@@ -119,13 +119,13 @@ final class PodBlockers {
                 .filter(state -> WAITING.contains(state.getReason()))
                 .map(state ->
                     OwnContainer.name(pod).equals(container.getName())
-                        ? words(state)
-                        : "container %s: %s".formatted(container.getName(), words(state)))
+                        ? describe(state)
+                        : "container %s: %s".formatted(container.getName(), describe(state)))
                 .stream())
         .findFirst();
   }
 
-  private static String words(ContainerStateWaiting waiting) {
+  private static String describe(ContainerStateWaiting waiting) {
     return waiting.getMessage() == null
         ? waiting.getReason()
         : "%s: %s".formatted(waiting.getReason(), waiting.getMessage());

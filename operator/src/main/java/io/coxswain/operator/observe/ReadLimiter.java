@@ -6,19 +6,19 @@ import java.util.function.Supplier;
 /// Limits concurrent work on the API server, in FIFO order. If a thousand clusters sent their
 /// requests together, all of them would time out.
 public final class ReadLimiter {
-  private final Semaphore free;
+  private final Semaphore permits;
 
-  public ReadLimiter(int atOnce) {
-    free = new Semaphore(atOnce, true);
+  public ReadLimiter(int concurrency) {
+    permits = new Semaphore(concurrency, true);
   }
 
   /// Waits for a permit, and runs the work while holding it.
-  public <T> T take(Supplier<T> work) {
-    free.acquireUninterruptibly();
+  public <T> T withPermit(Supplier<T> work) {
+    permits.acquireUninterruptibly();
     try {
       return work.get();
     } finally {
-      free.release();
+      permits.release();
     }
   }
 }

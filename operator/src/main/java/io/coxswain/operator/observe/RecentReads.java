@@ -10,70 +10,72 @@ import java.util.concurrent.atomic.AtomicLong;
 /// thousand idle clusters would load the API server with identical requests. Thread-safe.
 final class RecentReads {
   private final Map<ClusterNames, Read> reads = new ConcurrentHashMap<>();
-  private final AtomicLong turns = new AtomicLong();
+  private final AtomicLong readIds = new AtomicLong();
 
   /// A cache entry.
   ///
   /// @param found the result; empty while the read is in progress. An invalidation during the read
   ///     discards its result.
-  /// @param millisMax how long the entry is valid
-  private record Read(long turn, Optional<Found> found, long atMillis, long millisMax) {}
+  /// @param ttlMillis how long the entry is valid
+  private record Read(long readId, Optional<Found> found, long atMillis, long ttlMillis) {}
 
   /// A StoreCluster and its objects.
-  record Found(StoreClusterView cluster, OwnedObjects belongings) {}
+  record Found(StoreClusterView cluster, OwnedObjects ownedObjects) {}
 
   /// The cached read, if it has not expired.
-  Optional<Found> of(ClusterNames names, long nowMillis) {
+  Optional<Found> get(ClusterNames names, long nowMillis) {
     return Optional.ofNullable(reads.get(names))
-        .filter(read -> nowMillis - read.atMillis() < read.millisMax())
+        .filter(read -> nowMillis - read.atMillis() < read.ttlMillis())
         .flatMap(Read::found);
   }
 
   /// Registers a read. Call this before the first request to the API server.
   ///
-  /// @return the ID to pass to [#end]
-  long begin(ClusterNames names, long nowMillis) {
-    long turn = turns.incrementAndGet();
-    reads.put(names, new Read(turn, Optional.empty(), nowMillis, 0));
-    return turn;
+  /// @return the ID to pass to [#completeRead]
+  long beginRead(ClusterNames names, long nowMillis) {
+    long readId = readIds.incrementAndGet();
+    reads.put(names, new Read(readId, Optional.empty(), nowMillis, 0));
+    return readId;
   }
 
-  /// Stores a read's result, unless it was invalidated meanwhile. It is used only after [#keep].
-  void end(ClusterNames names, long turn, Found found) {
+  /// Stores a read's result, unless it was invalidated meanwhile. It is used only after [#setTtl].
+  void completeRead(ClusterNames names, long readId, Found found) {
     reads.computeIfPresent(
         names,
         (_, read) ->
-            read.turn() == turn ? new Read(turn, Optional.of(found), read.atMillis(), 0) : read);
+            read.readId() == readId
+                ? new Read(readId, Optional.of(found), read.atMillis(), 0)
+                : read);
   }
 
   /// Replaces the cached StoreCluster after the operator has written only its status.
-  void written(ClusterNames names, StoreClusterView now) {
+  void onStatusWritten(ClusterNames names, StoreClusterView now) {
     reads.computeIfPresent(
         names,
         (_, read) ->
             new Read(
-                read.turn(),
-                read.found().map(found -> new Found(now, found.belongings())),
+                read.readId(),
+                read.found().map(found -> new Found(now, found.ownedObjects())),
                 read.atMillis(),
-                read.millisMax()));
+                read.ttlMillis()));
   }
 
   /// Sets how long the entry is valid, counted from the start of its read. Zero removes it.
-  void keep(ClusterNames names, long millisMax) {
+  void setTtl(ClusterNames names, long ttlMillis) {
     reads.computeIfPresent(
         names,
         (_, read) ->
-            millisMax == 0
+            ttlMillis == 0
                 ? null
-                : new Read(read.turn(), read.found(), read.atMillis(), millisMax));
+                : new Read(read.readId(), read.found(), read.atMillis(), ttlMillis));
   }
 
-  void changed(ClusterNames names) {
+  void invalidate(ClusterNames names) {
     reads.remove(names);
   }
 
   /// Removes the entry if it has another version of the StoreCluster.
-  void seen(ClusterNames names, String resourceVersion) {
+  void invalidateIfStale(ClusterNames names, String resourceVersion) {
     reads.computeIfPresent(
         names,
         (_, read) ->

@@ -57,14 +57,14 @@ public final class SitePoll {
   private record Round(Map<String, Answer<MemberReport>> answers, List<Responder> remote) {}
 
   private ClusterView poll(Optional<Integer> minAvailable) {
-    List<Responder> responders = new ArrayList<>(local());
+    List<Responder> responders = new ArrayList<>(localResponders());
     Round round =
-        askWith(Optional.ofNullable(view.secrets().get(view.names().peerSecret())), responders);
+        pollWith(Optional.ofNullable(view.secrets().get(view.names().peerSecret())), responders);
     Optional<SecretView> invitation =
         CertificateSources.joinSecret(view.spec()).map(view.sources().secrets()::get);
     boolean invited = false;
     if (round.remote().isEmpty() && invitation.isPresent()) {
-      Round second = askWith(invitation, responders);
+      Round second = pollWith(invitation, responders);
       invited = !second.remote().isEmpty();
       round = invited ? second : round;
     }
@@ -98,7 +98,7 @@ public final class SitePoll {
                     one.name(), one.report(), confirmed.map(_ -> one.endpoint()), known)));
   }
 
-  private List<Responder> local() {
+  private List<Responder> localResponders() {
     List<Responder> found = new ArrayList<>();
     for (PodView pod : view.pods().values()) {
       view.report(pod.name())
@@ -112,7 +112,7 @@ public final class SitePoll {
   }
 
   /// A quorum recovery has abandoned the other sites, so they are not asked during one.
-  private Round askWith(Optional<SecretView> certificate, List<Responder> local) {
+  private Round pollWith(Optional<SecretView> certificate, List<Responder> local) {
     Round round = new Round(new HashMap<>(), new ArrayList<>());
     if (certificate.isEmpty() || view.status().openRecovery().isPresent()) {
       return round;
@@ -122,9 +122,9 @@ public final class SitePoll {
     if (local.isEmpty()) {
       view.site().map(SiteSpec::join).ifPresent(join -> urls.addAll(join.endpoints()));
     }
-    ask(urls, certificate.get(), round);
+    pollUrls(urls, certificate.get(), round);
     // The leader may appear only in the member lists of the remote members.
-    ask(urlsListedBy(round.remote()), certificate.get(), round);
+    pollUrls(urlsListedBy(round.remote()), certificate.get(), round);
     return round;
   }
 
@@ -134,17 +134,17 @@ public final class SitePoll {
         .max(Comparator.comparingLong(MemberReport.Membership::index))
         .stream()
         .flatMap(list -> list.members().stream())
-        .filter(MemberReport.Listed::started)
+        .filter(MemberReport.Listed::hasStarted)
         .flatMap(member ->
             view.podOf(member)
                 .map(pod ->
-                    Stream.of(SiteUrls.wanted(view, pod))
+                    Stream.of(SiteUrls.desiredUrl(view, pod))
                         .filter(url -> !member.peerUrls().contains(url)))
                 .orElseGet(() -> member.peerUrls().stream().limit(1)))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private void ask(Set<String> urls, SecretView certificate, Round round) {
+  private void pollUrls(Set<String> urls, SecretView certificate, Round round) {
     long electionMillis =
         Optional.ofNullable(view.status().timing()).map(TimingStatus::electionMillis).orElse(0);
     Map<String, Endpoint> endpoints = new TreeMap<>();
@@ -153,12 +153,12 @@ public final class SitePoll {
         .forEach(url ->
             StoreAccess.peer(url, certificate).ifPresent(endpoint -> endpoints.put(url, endpoint)));
     members
-        .askPeers(endpoints, electionMillis)
+        .pollPeers(endpoints, electionMillis)
         .forEach((url, received) -> {
-          Answer<MemberReport> answer = ofThisCluster(received);
+          Answer<MemberReport> answer = rejectOtherCluster(received);
           round.answers().put(url, answer);
           answer
-              .answer()
+              .response()
               .filter(report -> !isLocal(report))
               .ifPresent(report ->
                   round
@@ -178,9 +178,9 @@ public final class SitePoll {
         .isPresent();
   }
 
-  private Answer<MemberReport> ofThisCluster(Answer<MemberReport> answer) {
+  private Answer<MemberReport> rejectOtherCluster(Answer<MemberReport> answer) {
     return answer
-        .answer()
+        .response()
         .map(report -> report.clusterId().toString())
         .filter(id -> !known.clusterId().orElse(id).equals(id))
         .<Answer<MemberReport>>map(id ->
@@ -193,12 +193,12 @@ public final class SitePoll {
     MemberReport report = leader.report();
     if (report.featureLevel().supported() < SiteRecord.FEATURE_LEVEL) {
       return Optional.of(report.forSites().record())
-          .filter(_ -> members.proven(report, leader.endpoint()));
+          .filter(_ -> members.confirmLeader(report, leader.endpoint()));
     }
     return members
-        .following(report)
+        .clientFor(report)
         .readSites(leader.endpoint())
-        .answer()
+        .response()
         .filter(read ->
             new ReadProof(new MemberId(read.getMemberId()), read.getTerm()).confirms(report))
         .map(read -> SiteRecord.of(read.getRecord(), report.clusterId()));

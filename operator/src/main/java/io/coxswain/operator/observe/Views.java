@@ -56,7 +56,7 @@ final class Views {
         template(template.orElse(null)),
         ContainerMark.container(set).map(Container::getImage).orElse(""),
         entry(template.orElse(null), ClusterNames.CONTAINER_ANNOTATION)
-            .filter(given -> !ContainerMark.present(set).equals(Optional.of(given)))
+            .filter(given -> !ContainerMark.current(set).equals(Optional.of(given)))
             .isPresent(),
         ContainerMark.container(set).stream()
             .flatMap(container -> container.getEnv().stream())

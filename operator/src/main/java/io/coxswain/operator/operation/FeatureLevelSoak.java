@@ -29,7 +29,7 @@ public final class FeatureLevelSoak {
 
   /// The level to raise the cluster to; empty if there is none, it is still soaking, or a safety
   /// check fails.
-  public static Optional<Integer> due(ClusterView view) {
+  public static Optional<Integer> dueLevel(ClusterView view) {
     boolean soaked =
         start(view)
             .flatMap(start -> end(view, start))
@@ -50,14 +50,14 @@ public final class FeatureLevelSoak {
   public static @Nullable FeatureLevelStatus status(ClusterView view) {
     Optional<FeatureLevelStatus> before =
         Optional.ofNullable(view.status().version()).map(VersionStatus::featureLevel);
-    boolean led = view.confirmedLeader().isPresent();
+    boolean hasLeader = view.confirmedLeader().isPresent();
     // Without a leader, a member that lags could report an outdated level as the first one.
-    if (view.strangeClusterId().isPresent() || (!led && before.isEmpty())) {
+    if (view.unexpectedClusterId().isPresent() || (!hasLeader && before.isEmpty())) {
       return before.orElse(null);
     }
     Optional<Instant> start = start(view).or(() -> newStart(view));
     Optional<Instant> end = start.flatMap(since -> end(view, since));
-    boolean raising = led ? due(view).isPresent() : isAnnounced(view);
+    boolean raising = hasLeader ? dueLevel(view).isPresent() : isAnnounced(view);
     return FeatureLevelStatusBuilder.builder()
         .current(FeatureLevels.inForce(view).orElse(null))
         .supported(FeatureLevels.supported(view).orElse(null))
@@ -117,7 +117,7 @@ public final class FeatureLevelSoak {
         .map(present -> WantedVersion.inImage(WantedVersion.of(view.spec(), present)))
         .filter(version ->
             Release.parse(version)
-                .flatMap(release -> nextLevel(view).filter(release::lacks))
+                .flatMap(release -> nextLevel(view).filter(release::lacksFeatureLevel))
                 .isPresent());
   }
 
@@ -140,7 +140,7 @@ public final class FeatureLevelSoak {
       return Optional.of("all members are pods of this cluster");
     }
     boolean healthy =
-        Health.of(view).filter(Health::complete).isPresent()
+        Health.of(view).filter(Health::allVotersHealthy).isPresent()
             && view.membersByPod().keySet().stream().allMatch(view::isReady)
             && view.votersHealthyFor(view.spec().wantedUpdate().stable());
     boolean idle = view.status().operation() == null && Restores.running(view).isEmpty();

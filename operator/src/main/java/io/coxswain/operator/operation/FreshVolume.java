@@ -41,6 +41,6 @@ public final class FreshVolume {
   /// Whether a terminating pod has been unresponsive for so long that its node may be gone. Only a
   /// removed member's pod may then be force-deleted, because the process may still be running.
   public static boolean isStuck(ClusterView view, PodView pod) {
-    return pod.deleting() && view.silentFor(pod, NODE_GONE_AFTER);
+    return pod.deleting() && view.isUnresponsiveFor(pod, NODE_GONE_AFTER);
   }
 }

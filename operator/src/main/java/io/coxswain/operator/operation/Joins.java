@@ -27,18 +27,18 @@ public final class Joins {
         .filter(operation -> operation.member().equals(pod));
   }
 
-  public static boolean late(ClusterView view, OperationStatus join, Duration deadline) {
+  public static boolean isOverdue(ClusterView view, OperationStatus join, Duration deadline) {
     return Instant.parse(join.startedAt()).plus(deadline).isBefore(view.now());
   }
 
   /// Marks the attempt as failed, so that its learner and PVC are removed. The PVC may hold the
   /// learner's ID, with which the next learner could not start, or be tied to nodes without spare
   /// capacity.
-  public static OperationStatus failed(
+  public static OperationStatus markFailed(
       ClusterView view, OperationStatus join, MemberReport.Listed learner) {
     FailedJoins before = join.failedJoins();
     int count = before == null ? 1 : before.count() + 1;
-    String why = trouble(view, join.member());
+    String why = failureReason(view, join.member());
     return join.withAttempts(0)
         .withLeaving(Removals.withVolume(view, join.member(), learner.memberId()))
         .withFailedJoins(
@@ -49,28 +49,28 @@ public final class Joins {
   }
 
   /// The last failure, while its backoff applies; empty if there was none or the retry has started.
-  public static Optional<FailedJoins> pause(OperationStatus join) {
+  public static Optional<FailedJoins> pendingBackoff(OperationStatus join) {
     return Optional.ofNullable(join.failedJoins())
         .filter(
             failed -> Instant.parse(join.startedAt()).isBefore(Instant.parse(failed.retryAt())));
   }
 
-  public static OperationStatus again(ClusterView view, OperationStatus join) {
+  public static OperationStatus nextAttempt(ClusterView view, OperationStatus join) {
     return join.withStartedAt(Operations.timestamp(view.now())).withAttempts(0).withLeaving(null);
   }
 
   /// Why a learner has not joined, from its pod's state.
-  public static String trouble(ClusterView view, String pod) {
+  public static String failureReason(ClusterView view, String pod) {
     return PodTrouble.of(view, pod)
         .or(() ->
             Optional.ofNullable(view.pods().get(pod))
                 .flatMap(PodView::lastError)
-                .map(PodTrouble::ended))
+                .map(PodTrouble::describeTermination))
         .orElse(
             "its container is running, but the leader has no contact with it"
                 + view.site()
                     .map(_ ->
-                        " at %s; check spec.site.peerURL".formatted(SiteUrls.wanted(view, pod)))
+                        " at %s; check spec.site.peerURL".formatted(SiteUrls.desiredUrl(view, pod)))
                     .orElse(""));
   }
 }

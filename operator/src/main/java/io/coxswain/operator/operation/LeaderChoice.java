@@ -27,12 +27,12 @@ public final class LeaderChoice {
     ELSEWHERE(1, "%s is outside spec.leadership.preferredZones", "change spec.leadership");
 
     private final int weight;
-    private final String words;
+    private final String template;
     private final String remedy;
 
-    Objection(int weight, String words, String remedy) {
+    Objection(int weight, String template, String remedy) {
       this.weight = weight;
-      this.words = words;
+      this.template = template;
       this.remedy = remedy;
     }
 
@@ -41,15 +41,15 @@ public final class LeaderChoice {
       return remedy;
     }
 
-    public String against(String pod) {
-      return words.formatted(pod);
+    public String describe(String pod) {
+      return template.formatted(pod);
     }
   }
 
   private LeaderChoice() {}
 
   /// All objections to a pod's member as the leader.
-  public static Set<Objection> against(Situation situation, String pod) {
+  public static Set<Objection> objectionsTo(Situation situation, String pod) {
     ClusterView view = situation.view();
     LeadershipSpec wanted = view.spec().wantedLeadership();
     Optional<NodeView> node =
@@ -85,8 +85,8 @@ public final class LeaderChoice {
   /// The strongest objection to the leader that `other` does not share; empty unless `other` is the
   /// better candidate overall.
   public static Optional<Objection> reasonToMove(Situation situation, String leader, String other) {
-    Set<Objection> here = against(situation, leader);
-    Set<Objection> there = against(situation, other);
+    Set<Objection> here = objectionsTo(situation, leader);
+    Set<Objection> there = objectionsTo(situation, other);
     return here.stream()
         .filter(objection -> !there.contains(objection))
         .findFirst()

@@ -25,20 +25,21 @@ public final class LeaderTransfer {
 
   /// Plans a transfer to the best healthy voter, or a wait if there is none.
   ///
-  /// @param going what will happen to the leader, such as `it is removed`
-  public static Decision from(Situation situation, MemberId leader, Reason reason, String going) {
+  /// @param upcomingEvent what will happen to the leader, such as `it is removed`
+  public static Decision from(
+      Situation situation, MemberId leader, Reason reason, String upcomingEvent) {
     // A leaving site prefers a remote successor, because a local one would have to transfer again.
     Optional<MemberId> successor =
         situation.view().siteLeaves()
-            ? inAnotherSite(situation).or(() -> heir(situation))
-            : heir(situation).or(() -> inAnotherSite(situation));
+            ? remoteSuccessor(situation).or(() -> localSuccessor(situation))
+            : localSuccessor(situation).or(() -> remoteSuccessor(situation));
     return successor
-        .<Decision>map(heir ->
+        .<Decision>map(target ->
             new Decision.Act(
-                new Step.MoveLeader(situation.podOf(heir), heir),
+                new Step.MoveLeader(situation.podOf(target), target),
                 reason,
                 "transferring leadership from %s to %s before %s"
-                    .formatted(situation.podOf(leader), situation.podOf(heir), going)))
+                    .formatted(situation.podOf(leader), situation.podOf(target), upcomingEvent)))
         .orElseGet(() ->
             new Decision.Wait(
                 Reason.WAITING_FOR_HEALTH, "no healthy voter can take over leadership", RECHECK));
@@ -48,27 +49,28 @@ public final class LeaderTransfer {
   /// furthest through its JIT warm-up, and then to the longest log. Ineligible members are
   /// excluded. So is a member about to be removed, because its removal would transfer leadership
   /// back.
-  public static Optional<MemberId> heir(Situation situation) {
-    return heir(situation, _ -> true);
+  public static Optional<MemberId> localSuccessor(Situation situation) {
+    return localSuccessor(situation, _ -> true);
   }
 
-  /// The best local successor among the members that match `fits`.
-  public static Optional<MemberId> heir(Situation situation, Predicate<MemberId> fits) {
+  /// The best local successor among the members that match `eligible`.
+  public static Optional<MemberId> localSuccessor(
+      Situation situation, Predicate<MemberId> eligible) {
     Set<MemberId> ineligible = SickMembers.ineligible(situation.view());
     return situation
         .health()
         .flatMap(health ->
-            health.furthest(
+            health.bestSuccessor(
                 situation.view().confirmedLeader().orElseThrow(),
                 other ->
-                    situation.isOurs(other)
+                    situation.isLocal(other)
                         && !isLeaving(situation, other)
                         && !ineligible.contains(other)
-                        && fits.test(other),
+                        && eligible.test(other),
                 preference(situation)));
   }
 
-  private static Optional<MemberId> inAnotherSite(Situation situation) {
+  private static Optional<MemberId> remoteSuccessor(Situation situation) {
     ClusterView view = situation.view();
     Set<MemberId> candidates =
         view.membersElsewhere().stream()
@@ -80,7 +82,7 @@ public final class LeaderTransfer {
     return situation
         .health()
         .flatMap(health ->
-            health.furthest(
+            health.bestSuccessor(
                 view.confirmedLeader().orElseThrow(), candidates::contains, preference(situation)));
   }
 
@@ -91,7 +93,7 @@ public final class LeaderTransfer {
 
   private static Comparator<MemberId> preference(Situation situation) {
     return Comparator.<MemberId>comparingInt(
-            id -> LeaderChoice.weight(LeaderChoice.against(situation, situation.podOf(id))))
+            id -> LeaderChoice.weight(LeaderChoice.objectionsTo(situation, situation.podOf(id))))
         .thenComparing(
             id -> warmingUp(situation, id).orElse(ChronoUnit.FOREVER.getDuration()),
             Comparator.reverseOrder());

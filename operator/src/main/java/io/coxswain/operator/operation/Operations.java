@@ -23,11 +23,11 @@ public final class Operations {
   private Operations() {}
 
   /// The operation to record after a decision; empty if none is in progress.
-  public static Optional<OperationStatus> after(ClusterView view, Decision decision) {
+  public static Optional<OperationStatus> statusAfter(ClusterView view, Decision decision) {
     if (decision instanceof Decision.Act(Step.BeginOperation(var begun), var _, var _)) {
       return Optional.of(begun);
     }
-    if (Recoveries.restored(decision).isPresent()) {
+    if (Recoveries.succeededRestore(decision).isPresent()) {
       // Drop the old cluster's operation, which might delete the volume that was just restored.
       return Optional.empty();
     }
@@ -37,9 +37,9 @@ public final class Operations {
       return present;
     }
     return present
-        .filter(operation -> !finished(view, operation))
-        .or(() -> adopted(view))
-        .map(operation -> progressed(view, operation, decision));
+        .filter(operation -> !isFinished(view, operation))
+        .or(() -> adoptLearner(view))
+        .map(operation -> withProgress(view, operation, decision));
   }
 
   /// Creates an operation that starts at the view's time.
@@ -55,8 +55,8 @@ public final class Operations {
         .build();
   }
 
-  private static boolean finished(ClusterView view, OperationStatus operation) {
-    if (Removals.halfGone(view, operation)) {
+  private static boolean isFinished(ClusterView view, OperationStatus operation) {
+    if (Removals.awaitingCleanup(view, operation)) {
       return false;
     }
     String pod = operation.member();
@@ -82,11 +82,11 @@ public final class Operations {
   /// Whether the StoreTask behind an operation is known to be gone.
   private static boolean isWithdrawn(ClusterView view, OperationStatus operation) {
     return view.tasks()
-        .filter(tasks -> tasks.stream().noneMatch(task -> asksFor(task, operation)))
+        .filter(tasks -> tasks.stream().noneMatch(task -> requests(task, operation)))
         .isPresent();
   }
 
-  private static boolean asksFor(TaskView task, OperationStatus operation) {
+  private static boolean requests(TaskView task, OperationStatus operation) {
     return Optional.ofNullable(task.status().begun())
         .map(StoreTaskStatus.Begun::memberId)
         .filter(member ->
@@ -98,7 +98,7 @@ public final class Operations {
 
   /// Starts an operation, with a new deadline, for a learner that has none because the status was
   /// lost or the learner was added manually.
-  private static Optional<OperationStatus> adopted(ClusterView view) {
+  private static Optional<OperationStatus> adoptLearner(ClusterView view) {
     return view.membersByPod().entrySet().stream()
         .filter(entry -> entry.getValue().learner())
         .map(Map.Entry::getKey)
@@ -108,18 +108,18 @@ public final class Operations {
         .map(pod -> begin(view, OperationStatus.Type.ADD_MEMBER, pod, null));
   }
 
-  private static OperationStatus progressed(
+  private static OperationStatus withProgress(
       ClusterView view, OperationStatus operation, Decision decision) {
     String step = step(view, operation);
-    boolean tried = decision instanceof Decision.Act act && concerns(act.step(), operation);
+    boolean tried = decision instanceof Decision.Act act && isPartOf(act.step(), operation);
     int attempts = step.equals(operation.step()) ? operation.attempts() : 0;
     return operation
         .withStep(step)
         .withAttempts(tried ? attempts + 1 : attempts)
-        .withLeaving(Removals.gone(view, operation) ? null : operation.leaving());
+        .withLeaving(Removals.isComplete(view, operation) ? null : operation.leaving());
   }
 
-  private static boolean concerns(Step step, OperationStatus operation) {
+  private static boolean isPartOf(Step step, OperationStatus operation) {
     return switch (step) {
       case Step.AddLearner add -> add.pod().equals(operation.member());
       case Step.Promote promote -> promote.pod().equals(operation.member());
@@ -177,9 +177,9 @@ public final class Operations {
           yield "GiveUp";
         }
         if (listed.isPresent()) {
-          yield listed.get().started() ? "CatchUp" : "Start";
+          yield listed.get().hasStarted() ? "CatchUp" : "Start";
         }
-        yield Joins.pause(operation).isPresent() ? "Pause" : firstStep(operation.type());
+        yield Joins.pendingBackoff(operation).isPresent() ? "Pause" : firstStep(operation.type());
       }
       case REMOVE_MEMBER, REPLACE_MEMBER, REPLACE_ON_REQUEST, MIGRATE_VOLUME ->
           listed.isPresent()

@@ -21,12 +21,12 @@ public final class Recoveries {
   private Recoveries() {}
 
   /// The recoveries to record after a decision; null if there are none.
-  public static @Nullable List<RecoveryStatus> after(ClusterView view, Decision decision) {
+  public static @Nullable List<RecoveryStatus> statusAfter(ClusterView view, Decision decision) {
     List<RecoveryStatus> known = new ArrayList<>(view.status().knownRecoveries());
-    if (isNeedless(view)) {
+    if (hasQuorumReturned(view)) {
       known.removeLast();
     }
-    begun(view, decision)
+    startedRecovery(view, decision)
         .ifPresent(begun -> {
           known.removeIf(other -> other.lostClusterId().equals(begun.lostClusterId()));
           known.add(begun);
@@ -36,11 +36,11 @@ public final class Recoveries {
         : List.copyOf(known.subList(Math.max(0, known.size() - REMEMBERED_MAX), known.size()));
   }
 
-  private static Optional<RecoveryStatus> begun(ClusterView view, Decision decision) {
+  private static Optional<RecoveryStatus> startedRecovery(ClusterView view, Decision decision) {
     if (decision instanceof Decision.Act(Step.BeginRecovery(var begun), Reason _, String _)) {
       return Optional.of(begun);
     }
-    return restored(decision)
+    return succeededRestore(decision)
         .flatMap(restore ->
             Optional.ofNullable(view.status().clusterId())
                 .map(old ->
@@ -48,7 +48,7 @@ public final class Recoveries {
   }
 
   /// The restore that this decision marks as succeeded, which abandons the previous cluster.
-  static Optional<RestoreStatus> restored(Decision decision) {
+  static Optional<RestoreStatus> succeededRestore(Decision decision) {
     return decision instanceof Decision.Act(Step.SetRestore(var restore), Reason _, String _)
             && restore.phase() == RestoreStatus.Phase.SUCCEEDED
         ? Optional.of(restore)
@@ -57,10 +57,10 @@ public final class Recoveries {
 
   /// Whether the old cluster has regained its quorum, which cancels a pending recovery. A restore
   /// is never cancelled this way.
-  private static boolean isNeedless(ClusterView view) {
+  private static boolean hasQuorumReturned(ClusterView view) {
     return view.status()
         .openRecovery()
-        .filter(open -> !Restores.isOf(view, open))
+        .filter(open -> !Restores.isRestoreRecovery(view, open))
         .filter(open ->
             view.confirmedLeader()
                 .map(leader -> leader.report().clusterId().toString())

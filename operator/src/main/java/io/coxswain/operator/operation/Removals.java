@@ -30,7 +30,7 @@ public final class Removals {
 
   /// Whether no member has a higher ordinal. Scaling a StatefulSet down removes only the highest
   /// ordinals.
-  public static boolean last(ClusterView view, String pod) {
+  public static boolean hasHighestOrdinal(ClusterView view, String pod) {
     int ordinal = view.names().ordinal(pod).orElse(0);
     return view.membersByPod().keySet().stream()
         .allMatch(member -> view.names().ordinal(member).orElse(0) <= ordinal);
@@ -46,7 +46,7 @@ public final class Removals {
     ClusterView view = situation.view();
     String pod = intent.member();
     MemberId id = Objects.requireNonNull(situation.members().get(pod)).memberId();
-    if (!isAnnounced(view, intent)) {
+    if (!isRecorded(view, intent)) {
       return new Decision.Act(
           new Step.BeginOperation(intent),
           reason,
@@ -62,7 +62,7 @@ public final class Removals {
 
   /// Whether the status records this removal, including the PVC's current UID. The PVC may have
   /// been recreated since the intent was written.
-  public static boolean isAnnounced(ClusterView view, OperationStatus intent) {
+  public static boolean isRecorded(ClusterView view, OperationStatus intent) {
     return Optional.ofNullable(view.status().operation())
         .filter(present -> present.type() == intent.type())
         .filter(present -> present.member().equals(intent.member()))
@@ -76,21 +76,22 @@ public final class Removals {
   }
 
   /// Whether the member has been removed, but its pod or PVC still has to be deleted.
-  public static boolean halfGone(ClusterView view, OperationStatus operation) {
+  public static boolean awaitingCleanup(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     if (leaving == null
-        || listed(view, leaving)
+        || isListed(view, leaving)
         || view.membersByPod().containsKey(operation.member())) {
       return false;
     }
-    boolean pod = last(view, operation.member()) && view.pods().containsKey(operation.member());
-    return pod || volume(view, operation).isPresent();
+    boolean pod =
+        hasHighestOrdinal(view, operation.member()) && view.pods().containsKey(operation.member());
+    return pod || volumeToDelete(view, operation).isPresent();
   }
 
   /// The current operation, if its member has been removed but the pod or PVC remains.
-  public static Optional<OperationStatus> halfGone(ClusterView view) {
+  public static Optional<OperationStatus> awaitingCleanup(ClusterView view) {
     return Optional.ofNullable(view.status().operation())
-        .filter(operation -> halfGone(view, operation));
+        .filter(operation -> awaitingCleanup(view, operation));
   }
 
   /// Whether the operation removes this member ID, as opposed to a successor in the same pod.
@@ -100,13 +101,13 @@ public final class Removals {
   }
 
   /// Whether the member has been removed and the cleanup is complete.
-  static boolean gone(ClusterView view, OperationStatus operation) {
+  static boolean isComplete(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
-    return leaving != null && !listed(view, leaving) && !halfGone(view, operation);
+    return leaving != null && !isListed(view, leaving) && !awaitingCleanup(view, operation);
   }
 
   /// The PVC to delete with the member; empty if it is already deleted or is retained.
-  public static Optional<VolumeView> volume(ClusterView view, OperationStatus operation) {
+  public static Optional<VolumeView> volumeToDelete(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     return leaving == null
         ? Optional.empty()
@@ -114,7 +115,7 @@ public final class Removals {
             .filter(volume -> volume.uid().equals(leaving.volumeUid()));
   }
 
-  private static boolean listed(ClusterView view, Leaving leaving) {
+  private static boolean isListed(ClusterView view, Leaving leaving) {
     return view.membersByPod().values().stream()
         .anyMatch(member -> member.memberId().toString().equals(leaving.memberId()));
   }

@@ -51,7 +51,8 @@ public final class Restarts {
     Optional<PodView> follower =
         members.stream().filter(pod -> !pod.name().equals(leader)).max(byOrdinal);
     Optional<String> brokenLink =
-        StabilityGate.linksBeforeEviction(situation, follower.orElseGet(members::getFirst).name());
+        StabilityGate.checkLinksForEviction(
+            situation, follower.orElseGet(members::getFirst).name());
     if (brokenLink.isPresent()) {
       return hold(brokenLink.get());
     }
@@ -89,12 +90,12 @@ public final class Restarts {
     if (situation.view().votersHealthyFor(stable.plus(WARM_UP_WAIT))) {
       return Optional.empty();
     }
-    return LeaderTransfer.heir(situation)
-        .filter(heir -> LeaderTransfer.warmingUp(situation, heir).isPresent())
-        .map(heir ->
+    return LeaderTransfer.localSuccessor(situation)
+        .filter(successor -> LeaderTransfer.warmingUp(situation, successor).isPresent())
+        .map(successor ->
             hold(
                 "waiting up to %d s for the JIT warm-up of %s before the leader transfer"
-                    .formatted(WARM_UP_WAIT.toSeconds(), situation.podOf(heir))));
+                    .formatted(WARM_UP_WAIT.toSeconds(), situation.podOf(successor))));
   }
 
   public static Decision hold(String why) {

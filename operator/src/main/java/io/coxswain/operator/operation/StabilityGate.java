@@ -45,7 +45,7 @@ public final class StabilityGate {
     if (absent.isPresent()) {
       return absent.map("waiting for %s to become ready"::formatted);
     }
-    if (!health.complete()) {
+    if (!health.allVotersHealthy()) {
       return Optional.of(
           "%s when all voters are healthy; unhealthy: %s"
               .formatted(what, String.join(", ", health.unhealthyPods(view))));
@@ -62,26 +62,27 @@ public final class StabilityGate {
   ///
   /// @param pod the member to stop
   /// @param how the verb for the message, such as `restarts`
-  public static Optional<String> linksWithout(Situation situation, String pod, String how) {
+  public static Optional<String> checkLinksWithout(Situation situation, String pod, String how) {
     Set<MemberId> staying =
         situation.health().orElseThrow().healthy().stream()
             .filter(voter -> !situation.podOf(voter).equals(pod))
             .collect(Collectors.toSet());
-    return awaitedLink(situation, staying, pod, how);
+    return describeBrokenLink(situation, staying, pod, how);
   }
 
   /// Checks the links before an eviction. The member's own broken links also count if they make the
   /// PDB refuse evictions, because a PDB cannot exempt one pod.
-  static Optional<String> linksBeforeEviction(Situation situation, String pod) {
+  static Optional<String> checkLinksForEviction(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
     boolean closed =
         ConnectedQuorum.minAvailable(view) >= health.healthyCount() - health.healthyElsewhere(view);
-    return linksWithout(situation, pod, "restarts")
-        .or(() -> awaitedLink(situation, health.healthy(), pod, "restarts").filter(_ -> closed));
+    return checkLinksWithout(situation, pod, "restarts")
+        .or(() ->
+            describeBrokenLink(situation, health.healthy(), pod, "restarts").filter(_ -> closed));
   }
 
-  private static Optional<String> awaitedLink(
+  private static Optional<String> describeBrokenLink(
       Situation situation, Set<MemberId> voters, String pod, String how) {
     return BrokenLink.among(situation.view(), voters).stream()
         .findFirst()
@@ -92,9 +93,9 @@ public final class StabilityGate {
 
   /// Checks the links before a removal. Removing a learner or an unhealthy voter does not weaken
   /// the quorum, so it never waits.
-  public static Optional<String> linksAfterRemoval(Situation situation, MemberId member) {
+  public static Optional<String> checkLinksForRemoval(Situation situation, MemberId member) {
     return situation.health().orElseThrow().healthy().contains(member)
-        ? linksWithout(situation, situation.podOf(member), "is removed")
+        ? checkLinksWithout(situation, situation.podOf(member), "is removed")
         : Optional.empty();
   }
 }

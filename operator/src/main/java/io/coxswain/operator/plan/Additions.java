@@ -43,17 +43,17 @@ final class Additions {
       return Optional.of(
           ScaleByOne.hold("a PVC was just deleted; %s is added in a few seconds".formatted(pod)));
     }
-    if (!health.complete() || !view.votersHealthyFor(HEALTHY_FOR)) {
+    if (!health.allVotersHealthy() || !view.votersHealthyFor(HEALTHY_FOR)) {
       return Optional.of(
           ScaleByOne.hold(
-              health.complete()
+              health.allVotersHealthy()
                   ? "%s is added when all voters have been healthy for 5 s".formatted(pod)
                   : "%s is added when all voters are healthy; unhealthy: %s"
                       .formatted(pod, String.join(", ", health.unhealthyPods(view)))));
     }
     return Optional.of(
-        beforeReuse(view, pod)
-            .or(() -> afterFailure(view, pod))
+        checkOrdinalReusable(view, pod)
+            .or(() -> retryAfterFailure(view, pod))
             .orElseGet(() ->
                 Joins.of(view, pod).isPresent()
                     ? renewTransport(view, pod)
@@ -66,7 +66,7 @@ final class Additions {
 
   private static Decision addLearner(ClusterView view, String pod) {
     return ScaleByOne.act(
-        new Step.AddLearner(pod, ScaleByOne.index(view)),
+        new Step.AddLearner(pod, ScaleByOne.membershipIndex(view)),
         Reason.SCALING_OUT,
         "adding %s as a learner".formatted(pod));
   }
@@ -90,7 +90,7 @@ final class Additions {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.deleting() && found.restarts() >= SLOW_FROM_RESTARTS)
         .map(Step.DeletePod::new)
-        .filter(step -> Refusals.last(view, step).isEmpty())
+        .filter(step -> Refusals.lastReason(view, step).isEmpty())
         .map(step ->
             ScaleByOne.act(
                 step,
@@ -98,9 +98,9 @@ final class Additions {
                 "recreating pod %s so that it joins without a restart back-off".formatted(pod)));
   }
 
-  private static Optional<Decision> afterFailure(ClusterView view, String pod) {
+  private static Optional<Decision> retryAfterFailure(ClusterView view, String pod) {
     Optional<OperationStatus> join = Joins.of(view, pod);
-    return join.flatMap(Joins::pause)
+    return join.flatMap(Joins::pendingBackoff)
         .map(failed ->
             view.now().isBefore(Instant.parse(failed.retryAt()))
                 ? new Decision.Wait(
@@ -108,17 +108,18 @@ final class Additions {
                     "%s did not join in time (failed attempts: %d): %s; the next attempt is at %s"
                         .formatted(pod, failed.count(), failed.why(), failed.retryAt()),
                     PAUSE_RECHECK)
-                : ScaleByOne.begin(Joins.again(view, join.orElseThrow()), Reason.SCALING_OUT));
+                : ScaleByOne.begin(
+                    Joins.nextAttempt(view, join.orElseThrow()), Reason.SCALING_OUT));
   }
 
   /// An ordinal can be reused only after its previous member's PVC is deleted, because the member
   /// ID in that data is permanently removed.
-  private static Optional<Decision> beforeReuse(ClusterView view, String pod) {
+  private static Optional<Decision> checkOrdinalReusable(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
-        .flatMap(volume -> standingInTheWay(view, volume));
+        .flatMap(volume -> handleLeftoverVolume(view, volume));
   }
 
-  private static Optional<Decision> standingInTheWay(ClusterView view, VolumeView leftover) {
+  private static Optional<Decision> handleLeftoverVolume(ClusterView view, VolumeView leftover) {
     if (leftover.deleting()) {
       // A deleted PVC stays Terminating until its pod, which has no member, is gone.
       return Optional.of(
@@ -134,12 +135,13 @@ final class Additions {
               "PVC %s belongs to an earlier StoreCluster with the same name, so a new member cannot use it; delete the PVC if its data is not needed"
                   .formatted(leftover.name())));
     }
-    return leftover.memberId().map(member -> kept(view, leftover, member));
+    return leftover.memberId().map(member -> blockedByRetainedVolume(view, leftover, member));
   }
 
   /// Asks the user to delete a retained PVC, and also its pod, which would keep the PVC
   /// Terminating.
-  private static Decision kept(ClusterView view, VolumeView leftover, String member) {
+  private static Decision blockedByRetainedVolume(
+      ClusterView view, VolumeView leftover, String member) {
     String namespace = view.names().namespace();
     // Use --ignore-not-found, because the operator may delete the pod first.
     String command =

@@ -25,18 +25,19 @@ final class Adoption {
 
   /// The next decision about such PVCs, before any member starts; empty if there are none.
   static Optional<Decision> next(ClusterView view) {
-    return foreign(view).or(() -> withoutTls(view)).or(() -> adopt(view));
+    return checkForeignVolumes(view).or(() -> checkTlsKept(view)).or(() -> adopt(view));
   }
 
   /// Blocks on another program's PVC, because the StatefulSet would mount any PVC with the right
   /// name.
-  private static Optional<Decision> foreign(ClusterView view) {
+  private static Optional<Decision> checkForeignVolumes(ClusterView view) {
     int genesis =
-        view.names().podsWith(Objects.requireNonNullElse(view.status().genesis(), List.of()));
+        view.names()
+            .replicasToInclude(Objects.requireNonNullElse(view.status().genesis(), List.of()));
     int needed =
         view.bootstrapped()
-            ? LastKnownList.pods(view)
-            : Math.max(genesis, Math.max(pods(view), view.spec().wantedReplicas()));
+            ? LastKnownList.replicasNeeded(view)
+            : Math.max(genesis, Math.max(replicasNeeded(view), view.spec().wantedReplicas()));
     return view.volumes().values().stream()
         .filter(volume -> volume.foreign() && view.names().pods(needed).contains(volume.pod()))
         .findFirst()
@@ -60,11 +61,11 @@ final class Adoption {
 
   /// Blocks the adoption of a TLS cluster's data without `spec.tls`. The members would serve it in
   /// plaintext, and could not reach each other.
-  private static Optional<Decision> withoutTls(ClusterView view) {
+  private static Optional<Decision> checkTlsKept(ClusterView view) {
     boolean stopped = !view.bootstrapped() && view.pods().isEmpty() && view.statefulSet().isEmpty();
     return Encryption.recorded(view)
         .filter(before ->
-            before.takesTls()
+            before.acceptsTls()
                 && view.spec().tls() == null
                 && stopped
                 && view.spec().storage().adopts())
@@ -74,48 +75,48 @@ final class Adoption {
                     + " StoreCluster and apply it again with spec.tls"));
   }
 
-  private static Stream<VolumeView> ofCoxswain(ClusterView view) {
+  private static Stream<VolumeView> coxswainVolumes(ClusterView view) {
     return view.volumes().values().stream().filter(volume -> !volume.foreign());
   }
 
   private static Optional<Decision> adopt(ClusterView view) {
-    List<VolumeView> left = ofCoxswain(view).filter(volume -> !view.owns(volume)).toList();
+    List<VolumeView> left = coxswainVolumes(view).filter(volume -> !view.owns(volume)).toList();
     if (left.isEmpty()) {
       return Optional.empty();
     }
     // Do not wait for a Terminating PVC that a pod uses: it stays as long as that member runs.
-    Optional<VolumeView> going =
+    Optional<VolumeView> terminating =
         left.stream()
             .filter(volume -> volume.deleting() && !view.pods().containsKey(volume.pod()))
             .findFirst();
-    if (going.isPresent()) {
+    if (terminating.isPresent()) {
       return Optional.of(
           new Decision.Wait(
               Reason.BOOTSTRAPPING,
               "waiting for PVC %s of an earlier StoreCluster to be deleted"
-                  .formatted(going.get().name()),
+                  .formatted(terminating.get().name()),
               RECHECK));
     }
     boolean empty = left.stream().noneMatch(VolumeView::mayHoldData);
     if (!empty && !view.spec().storage().adopts()) {
-      return Optional.of(blocked(ask(view, left)));
+      return Optional.of(blocked(adoptOrDiscardMessage(view, left)));
     }
-    if (clusters(view) > 1) {
-      return Optional.of(blocked(choose(view)));
+    if (clusterIdCount(view) > 1) {
+      return Optional.of(blocked(mixedClustersMessage(view)));
     }
     return Optional.of(
         new Decision.Act(
             new Step.AdoptVolume(left.getFirst()),
             Reason.BOOTSTRAPPING,
             "adopting PVC %s of an earlier StoreCluster%s"
-                .formatted(left.getFirst().name(), empty ? "" : lostSecrets(view))));
+                .formatted(left.getFirst().name(), empty ? "" : lostSecretsWarning(view))));
   }
 
   /// A warning to append if the data of a TLS cluster has outlived its Secrets; otherwise empty.
-  private static String lostSecrets(ClusterView view) {
+  private static String lostSecretsWarning(ClusterView view) {
     boolean lost =
         view.spec().tls() != null
-            && Encryption.recorded(view).filter(before -> !before.takesTls()).isEmpty()
+            && Encryption.recorded(view).filter(before -> !before.acceptsTls()).isEmpty()
             && view.secrets().isEmpty()
             && view.unreadable().isEmpty();
     return lost
@@ -124,12 +125,13 @@ final class Adoption {
   }
 
   /// The number of pods that the earlier cluster needs; 0 if there was none.
-  static int pods(ClusterView view) {
+  static int replicasNeeded(ClusterView view) {
     return view.names()
-        .podsWith(ofCoxswain(view).filter(VolumeView::mayHoldData).map(VolumeView::pod).toList());
+        .replicasToInclude(
+            coxswainVolumes(view).filter(VolumeView::mayHoldData).map(VolumeView::pod).toList());
   }
 
-  private static long clusters(ClusterView view) {
+  private static long clusterIdCount(ClusterView view) {
     return view.volumes().values().stream()
         .flatMap(volume -> volume.clusterId().stream())
         .distinct()
@@ -140,10 +142,10 @@ final class Adoption {
     return new Decision.Blocked(Reason.FOREIGN_VOLUME, message);
   }
 
-  private static String ask(ClusterView view, List<VolumeView> left) {
+  private static String adoptOrDiscardMessage(ClusterView view, List<VolumeView> left) {
     String names = left.stream().map(VolumeView::name).collect(Collectors.joining(" "));
     return "an earlier StoreCluster with the same name left data in the PVCs %s%s. To start from that data, run: %s. To discard it, run: kubectl -n %s delete pvc %s"
-        .formatted(names, lostSecrets(view), command(view), view.names().namespace(), names);
+        .formatted(names, lostSecretsWarning(view), command(view), view.names().namespace(), names);
   }
 
   /// The command that adopts the objects of an earlier StoreCluster.
@@ -152,7 +154,7 @@ final class Adoption {
         .formatted(view.names().namespace(), view.names().name());
   }
 
-  private static String choose(ClusterView view) {
+  private static String mixedClustersMessage(ClusterView view) {
     return "the PVCs hold data of different clusters: %s. Delete the PVCs that you do not need"
         .formatted(
             view.volumes().values().stream()

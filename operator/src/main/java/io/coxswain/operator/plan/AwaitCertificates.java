@@ -14,7 +14,7 @@ final class AwaitCertificates implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return of(situation.view());
   }
 

@@ -13,9 +13,9 @@ final class AwaitSwitch implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(5);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return Optional.of(situation.view())
-        .filter(Imports::isFollowing)
+        .filter(Imports::isImporting)
         .map(view -> new Decision.Wait(Reason.IMPORTING, Imports.describe(view), RECHECK));
   }
 }

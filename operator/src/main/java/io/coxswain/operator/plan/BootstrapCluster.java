@@ -26,21 +26,22 @@ final class BootstrapCluster implements Rule {
   private static final Duration CERTIFICATES_RECHECK = Duration.ofMillis(200);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    List<String> latched = Optional.ofNullable(view.status().genesis()).orElse(List.of());
+    List<String> initialMembers = Optional.ofNullable(view.status().genesis()).orElse(List.of());
     boolean imageless = view.statefulSet().isEmpty() && view.status().version() == null;
-    if (latched.isEmpty() || imageless) {
-      return Optional.of(Adoption.next(view).orElseGet(() -> latch(situation, latched)));
+    if (initialMembers.isEmpty() || imageless) {
+      return Optional.of(
+          Adoption.next(view).orElseGet(() -> recordInitialMembers(situation, initialMembers)));
     }
     if (view.statefulSet().isEmpty()) {
-      int replicas = podsOf(view, latched);
+      int replicas = replicasNeeded(view, initialMembers);
       return Optional.of(
           Adoption.next(view)
               .or(() ->
                   RestartBootstrap.prepare(
-                      view, latched, WantedVersion.latched(view, situation.settings())))
-              .or(() -> certificates(view))
+                      view, initialMembers, WantedVersion.initial(view, situation.settings())))
+              .or(() -> awaitCertificates(view))
               .orElseGet(() ->
                   new Decision.Act(
                       new Step.CreateStatefulSet(replicas),
@@ -55,14 +56,14 @@ final class BootstrapCluster implements Rule {
     }
     StatefulSetView set = view.statefulSet().get();
     return Optional.of(
-        RestartBootstrap.leave(view, set)
-            .or(() -> raise(set, latched.size()))
-            .orElseGet(() -> waiting(view, latched)));
+        RestartBootstrap.deleteIfOutdated(view, set)
+            .or(() -> scaleUp(set, initialMembers.size()))
+            .orElseGet(() -> waiting(view, initialMembers)));
   }
 
   /// Waits for the certificate Secrets, because the kubelet takes minutes to retry a failed mount.
-  private static Optional<Decision> certificates(ClusterView view) {
-    List<String> missing = Certificates.missing(view);
+  private static Optional<Decision> awaitCertificates(ClusterView view) {
+    List<String> missing = Certificates.missingSecrets(view);
     return missing.isEmpty()
         ? Optional.empty()
         : AwaitCertificates.of(view)
@@ -76,50 +77,50 @@ final class BootstrapCluster implements Rule {
   }
 
   /// Restores the replica count if the StatefulSet was scaled down during bootstrap.
-  private static Optional<Decision> raise(StatefulSetView set, int founders) {
-    return set.replicas() >= founders
+  private static Optional<Decision> scaleUp(StatefulSetView set, int initialCount) {
+    return set.replicas() >= initialCount
         ? Optional.empty()
         : Optional.of(
             new Decision.Act(
-                new Step.ResizeStatefulSet(set, founders),
+                new Step.ResizeStatefulSet(set, initialCount),
                 Reason.BOOTSTRAPPING,
                 "the StatefulSet has %d replicas for %d initial members; scaling it up"
-                    .formatted(set.replicas(), founders)));
+                    .formatted(set.replicas(), initialCount)));
   }
 
   /// The member list is incomplete until all initial members have joined.
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 
-  private static Decision waiting(ClusterView view, List<String> latched) {
+  private static Decision waiting(ClusterView view, List<String> initialMembers) {
     int wanted = view.spec().wantedReplicas();
     return new Decision.Wait(
         Reason.BOOTSTRAPPING,
         "waiting for the initial members %s to join%s"
             .formatted(
-                String.join(", ", latched),
-                wanted == latched.size() || view.spec().bringsData()
+                String.join(", ", initialMembers),
+                wanted == initialMembers.size() || view.spec().bringsData()
                     ? ""
                     : "; replicas: %d takes effect after that (if they cannot join, delete the StoreCluster and recreate it with replicas: %d)"
                         .formatted(wanted, wanted)),
         RECHECK);
   }
 
-  private static Decision latch(Situation situation, List<String> latched) {
+  private static Decision recordInitialMembers(Situation situation, List<String> initialMembers) {
     ClusterView view = situation.view();
     // Prefer the immutable ConfigMap, because a backup tool or a GitOps restore can lose the
     // status.
     List<String> genesis =
-        latched.isEmpty()
+        initialMembers.isEmpty()
             ? view.genesis()
                 .map(GenesisView::members)
                 .filter(list -> !list.isEmpty())
-                .orElseGet(() -> view.names().pods(firstPods(view)))
-            : latched;
+                .orElseGet(() -> view.names().pods(initialMemberCount(view)))
+            : initialMembers;
     return new Decision.Act(
-        new Step.LatchBirth(genesis, WantedVersion.latched(view, situation.settings())),
+        new Step.LatchBirth(genesis, WantedVersion.initial(view, situation.settings())),
         Reason.BOOTSTRAPPING,
         view.spec().joinsSites()
             ? "preparing to join the other sites"
@@ -127,8 +128,8 @@ final class BootstrapCluster implements Rule {
                 .formatted(String.join(", ", genesis)));
   }
 
-  private static int firstPods(ClusterView view) {
-    int before = Adoption.pods(view);
+  private static int initialMemberCount(ClusterView view) {
+    int before = Adoption.replicasNeeded(view);
     if (before > 0) {
       return before;
     }
@@ -137,13 +138,14 @@ final class BootstrapCluster implements Rule {
 
   /// The replica count for a new StatefulSet. After bootstrap, it covers the last known member
   /// list.
-  private static int podsOf(ClusterView view, List<String> genesis) {
+  private static int replicasNeeded(ClusterView view, List<String> genesis) {
     if (view.spec().joinsSites()) {
-      return Math.max(LastKnownList.pods(view), view.names().podsWith(view.pods().keySet()));
+      return Math.max(
+          LastKnownList.replicasNeeded(view), view.names().replicasToInclude(view.pods().keySet()));
     }
     return view.bootstrapped()
-        ? Math.max(LastKnownList.pods(view), 1)
+        ? Math.max(LastKnownList.replicasNeeded(view), 1)
         // Pods that already exist are members adopted from an earlier StoreCluster.
-        : Math.max(genesis.size(), view.names().podsWith(view.pods().keySet()));
+        : Math.max(genesis.size(), view.names().replicasToInclude(view.pods().keySet()));
   }
 }

@@ -16,22 +16,22 @@ import java.util.function.Predicate;
 /// members accept both. [RollByOne] restarts the members before and after.
 final class ChangePeerUrls implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     boolean tls = view.spec().tls() != null;
-    Predicate<Transport> taken = tls ? Transport::takesTls : Transport::takesPlaintext;
+    Predicate<Transport> acceptsTarget = tls ? Transport::acceptsTls : Transport::acceptsPlaintext;
     boolean ready =
         situation.members().keySet().stream()
             .allMatch(pod ->
                 Optional.ofNullable(view.pods().get(pod))
                     .map(found -> found.template().transport())
-                    .filter(taken)
+                    .filter(acceptsTarget)
                     .isPresent());
     Optional<MemberReport.Membership> list = view.membership();
     // A pod that restarts is made from the template, which can lag behind the spec.
-    boolean lasting =
-        view.statefulSet().map(set -> set.template().transport()).filter(taken).isPresent();
-    if (!ready || !lasting || list.isEmpty() || list.get().changing()) {
+    boolean templateAccepts =
+        view.statefulSet().map(set -> set.template().transport()).filter(acceptsTarget).isPresent();
+    if (!ready || !templateAccepts || list.isEmpty() || list.get().changing()) {
       return Optional.empty();
     }
     return situation.members().entrySet().stream()

@@ -19,13 +19,13 @@ import java.util.Optional;
 /// values from this rule.
 final class ConfigureSpace implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     SpaceSettings wanted = WantedSpace.of(view);
     return situation.members().keySet().stream()
-        .filter(pod -> goesByOther(view, pod, wanted))
+        .filter(pod -> hasOutdatedSettings(view, pod, wanted))
         .map(pod -> new Step.ConfigureSpace(pod, wanted))
-        .min(Comparator.comparing(step -> Refusals.rests(view, step)))
+        .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
         .map(step ->
             new Decision.Act(
                 step,
@@ -38,7 +38,7 @@ final class ConfigureSpace implements Rule {
   }
 
   /// False for a member that does not respond, or whose version does not report these settings.
-  private static boolean goesByOther(ClusterView view, String pod, SpaceSettings wanted) {
+  private static boolean hasOutdatedSettings(ClusterView view, String pod, SpaceSettings wanted) {
     return view.report(pod)
         .flatMap(MemberReport::space)
         .filter(space -> !space.settings().equals(wanted))

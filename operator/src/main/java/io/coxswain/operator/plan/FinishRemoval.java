@@ -19,10 +19,10 @@ import java.util.Optional;
 /// then.
 final class FinishRemoval implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     Optional<StatefulSetView> set = view.statefulSet();
-    Optional<Integer> listed = situation.listedPods();
+    Optional<Integer> listed = situation.replicasForMembers();
     boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
     if (set.isEmpty() || listed.isEmpty() || !settled) {
       return Optional.empty();
@@ -35,19 +35,19 @@ final class FinishRemoval implements Rule {
               Reason.SCALING_IN,
               "%s is no longer a member; deleting its pod".formatted(view.names().pod(replicas))));
     }
-    return Removals.halfGone(view)
+    return Removals.awaitingCleanup(view)
         .flatMap(operation ->
-            Removals.volume(view, operation)
+            Removals.volumeToDelete(view, operation)
                 .flatMap(volume ->
-                    Removals.last(view, operation.member())
-                        ? atTheEnd(view, set.get(), volume)
-                        : Optional.of(inTheMiddle(view, operation, volume))))
-        .or(() -> neverBound(view, set.get()));
+                    Removals.hasHighestOrdinal(view, operation.member())
+                        ? cleanUpHighestOrdinal(view, set.get(), volume)
+                        : Optional.of(cleanUpInnerOrdinal(view, operation, volume))))
+        .or(() -> deleteUnboundVolume(view, set.get()));
   }
 
   /// Deletes a surplus PVC that was never bound, for example because its storage class does not
   /// exist. It would block the next member with that ordinal.
-  private static Optional<Decision> neverBound(ClusterView view, StatefulSetView set) {
+  private static Optional<Decision> deleteUnboundVolume(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
         .filter(volume -> view.owns(volume) && !volume.mayHoldData() && !volume.deleting())
         .filter(volume -> view.names().ordinal(volume.pod()).orElse(0) >= set.replicas())
@@ -56,7 +56,7 @@ final class FinishRemoval implements Rule {
         .findFirst();
   }
 
-  private static Optional<Decision> atTheEnd(
+  private static Optional<Decision> cleanUpHighestOrdinal(
       ClusterView view, StatefulSetView set, VolumeView volume) {
     if (view.names().ordinal(volume.pod()).orElse(0) < set.replicas()) {
       return Optional.empty();
@@ -75,7 +75,7 @@ final class FinishRemoval implements Rule {
     return volume.deleting() ? Optional.empty() : Optional.of(delete(volume));
   }
 
-  private static Decision inTheMiddle(
+  private static Decision cleanUpInnerOrdinal(
       ClusterView view, OperationStatus operation, VolumeView volume) {
     Reason reason =
         switch (operation.type()) {
@@ -84,14 +84,15 @@ final class FinishRemoval implements Rule {
           case ADD_MEMBER -> Reason.DEADLINE_EXCEEDED;
           case REMOVE_MEMBER -> Reason.SCALING_IN;
         };
-    return FreshVolume.next(view, volume, reason, why(volume));
+    return FreshVolume.next(view, volume, reason, deletionMessage(volume));
   }
 
   private static Decision delete(VolumeView volume) {
-    return new Decision.Act(new Step.DeleteVolume(volume), Reason.SCALING_IN, why(volume));
+    return new Decision.Act(
+        new Step.DeleteVolume(volume), Reason.SCALING_IN, deletionMessage(volume));
   }
 
-  private static String why(VolumeView volume) {
+  private static String deletionMessage(VolumeView volume) {
     return "%s is no longer a member; deleting its PVC".formatted(volume.pod());
   }
 }

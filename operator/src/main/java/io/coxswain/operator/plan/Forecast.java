@@ -63,11 +63,12 @@ public final class Forecast {
   /// Returns the stages in rule order, or none if no member is affected. Stages of different kinds
   /// may overlap in time.
   public static List<Stage> of(ClusterView view, PlanSettings settings) {
-    Forecast forecast = new Forecast(Situation.of(settled(view), settings, RefusedObjects.NONE));
+    Forecast forecast =
+        new Forecast(Situation.of(assumeStable(view), settings, RefusedObjects.NONE));
     for (Rule rule : Planner.RULES) {
-      Optional<Decision> said = rule.consider(forecast.situation);
-      forecast.add(rule, said);
-      if (said.isPresent() && rule.lastWord()) {
+      Optional<Decision> result = rule.evaluate(forecast.situation);
+      forecast.add(rule, result);
+      if (result.isPresent() && rule.stopsLaterRules()) {
         break;
       }
     }
@@ -75,33 +76,33 @@ public final class Forecast {
   }
 
   /// Advances the view, so that healthy members count as having been stable for long enough.
-  private static ClusterView settled(ClusterView view) {
-    return view.later(Duration.ofDays(1), MemoryUpdate.of(view, Map.of()));
+  private static ClusterView assumeStable(ClusterView view) {
+    return view.advancedBy(Duration.ofDays(1), MemoryUpdate.of(view, Map.of()));
   }
 
-  private void add(Rule rule, Optional<Decision> said) {
-    boolean spelledOut =
-        view.membership().isPresent() && said.filter(Forecast::isRefusal).isEmpty();
+  private void add(Rule rule, Optional<Decision> result) {
+    boolean expand = view.membership().isPresent() && result.filter(Forecast::isRefusal).isEmpty();
     switch (rule) {
-      case RollByOne _ when spelledOut -> restarts();
-      case ChangePeerUrls _ when spelledOut -> {}
-      case GrowVolumes _ when spelledOut -> growth();
-      case MigrateVolumes _ when spelledOut -> migration();
-      case ScaleByOne _ when spelledOut -> scaling();
-      case ManageUsers _ when spelledOut && said.isPresent() ->
-          other("create, update or delete users and their Secrets to match spec.auth", "");
-      case ManageLimits _ when said.filter(Decision.Act.class::isInstance).isPresent() ->
-          other("set or remove the limits of users and prefixes, without a restart", "");
+      case RollByOne _ when expand -> forecastRestarts();
+      case ChangePeerUrls _ when expand -> {}
+      case GrowVolumes _ when expand -> forecastExpansion();
+      case MigrateVolumes _ when expand -> forecastMigration();
+      case ScaleByOne _ when expand -> forecastScaling();
+      case ManageUsers _ when expand && result.isPresent() ->
+          addOtherStage("create, update or delete users and their Secrets to match spec.auth", "");
+      case ManageLimits _ when result.filter(Decision.Act.class::isInstance).isPresent() ->
+          addOtherStage("set or remove the limits of users and prefixes, without a restart", "");
       case RaiseFeatureLevel _ ->
-          FeatureLevelSoak.due(view)
+          FeatureLevelSoak.dueLevel(view)
               .ifPresent(level ->
-                  other(
+                  addOtherStage(
                       "raise the feature level to %d, which rules out a rollback".formatted(level),
                       ""));
-      case ConfigureSpace _ when said.isPresent() ->
-          other("update the quota and compaction settings of all members, without a restart", "");
+      case ConfigureSpace _ when result.isPresent() ->
+          addOtherStage(
+              "update the quota and compaction settings of all members, without a restart", "");
       default ->
-          said.ifPresent(decision ->
+          result.ifPresent(decision ->
               stages.add(
                   new Stage(
                       decision instanceof Decision.Blocked ? Kind.BLOCKED : Kind.OTHER,
@@ -116,26 +117,27 @@ public final class Forecast {
     return decision instanceof Decision.Blocked && decision.why() != Reason.ROLLING_OUT;
   }
 
-  private void restarts() {
-    Transport asked = Encryption.asked(view);
+  private void forecastRestarts() {
+    Transport asked = Encryption.requested(view);
     Transport present = Encryption.template(view).orElse(asked);
-    List<String> all = inTurn(situation.members().keySet());
+    List<String> all = inRestartOrder(situation.members().keySet());
     if (present != asked && present != Transport.BOTH) {
-      restart("restart to accept connections with and without TLS", all);
+      addRestartStage("restart to accept connections with and without TLS", all);
     } else if (present == asked) {
-      restart("restart with the new spec", outdated());
+      addRestartStage("restart with the new spec", outdated());
     }
     if (situation.members().values().stream()
         .flatMap(member -> member.peerUrls().stream())
-        .anyMatch(url -> Encryption.isTls(url) != asked.takesTls())) {
-      other(
-          "change the peer URLs to connect %s TLS".formatted(asked.takesTls() ? "over" : "without"),
+        .anyMatch(url -> Encryption.isTls(url) != asked.acceptsTls())) {
+      addOtherStage(
+          "change the peer URLs to connect %s TLS"
+              .formatted(asked.acceptsTls() ? "over" : "without"),
           "every member accepts connections with and without TLS");
     }
     if (present != asked && asked != Transport.BOTH) {
-      restart(
+      addRestartStage(
           "restart to accept only connections %s TLS; other clients are disconnected"
-              .formatted(asked.takesTls() ? "with" : "without"),
+              .formatted(asked.acceptsTls() ? "with" : "without"),
           all);
     }
   }
@@ -143,28 +145,28 @@ public final class Forecast {
   private List<String> outdated() {
     Collection<PodView> pods =
         WantedVersion.changesImage(view) ? view.pods().values() : Rollout.of(view).outdated();
-    return inTurn(
+    return inRestartOrder(
         pods.stream()
             .map(PodView::name)
             .filter(situation.members()::containsKey)
-            .filter(pod -> !VolumeMigration.isLeftBehind(view, pod))
+            .filter(pod -> !VolumeMigration.isOnExcludedNodes(view, pod))
             .toList());
   }
 
-  private void restart(String text, List<String> members) {
+  private void addRestartStage(String text, List<String> members) {
     String gate =
         view.spec().wantedUpdate().byHand()
             ? "you delete its pod (update.type is OnDelete)"
-            : calm();
+            : describeStabilityCheck();
     String outage =
         situation.members().size() == 1 && view.membersElsewhere().isEmpty()
             ? "; the cluster is unavailable during the restart"
             : "";
-    stage(Kind.RESTART, text + outage, members, gate);
+    addStage(Kind.RESTART, text + outage, members, gate);
   }
 
   /// Describes the precondition for disrupting a healthy member, and why it is unmet if it is.
-  private String calm() {
+  private String describeStabilityCheck() {
     UpdateSpec update = view.spec().wantedUpdate();
     return "all voters have been healthy for %d s%s%s"
         .formatted(
@@ -175,8 +177,8 @@ public final class Forecast {
             Restarts.obstacle(situation).map(" (not met now: %s)"::formatted).orElse(""));
   }
 
-  private void growth() {
-    stage(
+  private void forecastExpansion() {
+    addStage(
         Kind.GROW_VOLUME,
         "expand the volume to %s, or migrate it if its StorageClass does not allow expansion"
             .formatted(view.spec().storage().size()),
@@ -184,29 +186,29 @@ public final class Forecast {
         "");
   }
 
-  private void migration() {
+  private void forecastMigration() {
     if (!VolumeMigration.isDue(view)) {
       return;
     }
     List<String> spare = List.of(view.names().pod(view.spec().wantedReplicas()));
-    stage(Kind.ADD, "add a temporary member for the volume migration", absent(spare), "");
-    stage(
+    addStage(Kind.ADD, "add a temporary member for the volume migration", nonMembers(spare), "");
+    addStage(
         Kind.EXCHANGE_VOLUME,
         "remove the member, delete its PVC, and rejoin with a new volume",
-        inTurn(VolumeMigration.pods(view)),
-        calm());
-    stage(Kind.REMOVE, "remove the temporary member and delete its PVC", spare, "");
+        inRestartOrder(VolumeMigration.podsToMigrate(view)),
+        describeStabilityCheck());
+    addStage(Kind.REMOVE, "remove the temporary member and delete its PVC", spare, "");
   }
 
-  private void scaling() {
+  private void forecastScaling() {
     int replicas = view.spec().wantedReplicas();
-    stage(
+    addStage(
         Kind.ADD,
         "add as a learner, and promote to voter when it has caught up",
-        absent(view.names().pods(replicas)),
+        nonMembers(view.names().pods(replicas)),
         "the previous member is a voter, and the healthy voters form a quorum");
     int kept = VolumeMigration.isDue(view) ? replicas + 1 : replicas;
-    stage(
+    addStage(
         Kind.REMOVE,
         view.spec().storage().keepsRemoved()
             ? "remove the member and keep its PVC"
@@ -217,12 +219,12 @@ public final class Forecast {
         "the remaining members form a quorum");
   }
 
-  private List<String> absent(List<String> pods) {
+  private List<String> nonMembers(List<String> pods) {
     return pods.stream().filter(pod -> !situation.members().containsKey(pod)).toList();
   }
 
   /// Sorts pods by descending ordinal, with the leader last.
-  private List<String> inTurn(Collection<String> pods) {
+  private List<String> inRestartOrder(Collection<String> pods) {
     Optional<String> leader = view.confirmedLeader().map(LeaderView::pod);
     return pods.stream()
         .sorted(
@@ -235,13 +237,13 @@ public final class Forecast {
     return view.names().ordinal(pod).orElseThrow();
   }
 
-  private void stage(Kind kind, String text, List<String> members, String gate) {
+  private void addStage(Kind kind, String text, List<String> members, String gate) {
     if (!members.isEmpty()) {
       stages.add(new Stage(kind, text, members, gate));
     }
   }
 
-  private void other(String text, String gate) {
+  private void addOtherStage(String text, String gate) {
     stages.add(new Stage(Kind.OTHER, text, List.of(), gate));
   }
 }

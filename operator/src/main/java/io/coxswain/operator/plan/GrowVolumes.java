@@ -26,10 +26,12 @@ final class GrowVolumes implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(10);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     List<VolumeView> pending =
-        inPlace(situation).filter(volume -> Expansions.isPending(view, volume)).toList();
+        volumesNotMigrating(situation)
+            .filter(volume -> Expansions.isPending(view, volume))
+            .toList();
     return request(situation, pending)
         .or(() -> restart(situation, pending))
         .or(() ->
@@ -45,7 +47,7 @@ final class GrowVolumes implements Rule {
   /// The volumes that are to grow.
   static Stream<VolumeView> tooSmall(Situation situation) {
     long wanted = WantedSpace.volumeBytes(situation.view());
-    return inPlace(situation).filter(volume -> volume.requestedBytes() < wanted);
+    return volumesNotMigrating(situation).filter(volume -> volume.requestedBytes() < wanted);
   }
 
   /// An earlier operator did not record its requests. Repeating one starts its deadline.
@@ -54,9 +56,9 @@ final class GrowVolumes implements Rule {
     String size = view.spec().storage().size();
     return Stream.concat(
             pending.stream().filter(volume -> volume.expansion().requestedAt().isEmpty()),
-            awaitsTheFirst(situation) ? Stream.empty() : tooSmall(situation))
+            awaitsFirstExpansion(situation) ? Stream.empty() : tooSmall(situation))
         .map(volume -> new Step.GrowVolume(volume, size))
-        .min(Comparator.comparing(step -> Refusals.rests(view, step)))
+        .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
         .map(step ->
             new Decision.Act(
                 step,
@@ -64,10 +66,10 @@ final class GrowVolumes implements Rule {
                 "expanding PVC %s to %s".formatted(step.volume().name(), size)));
   }
 
-  private static boolean awaitsTheFirst(Situation situation) {
+  private static boolean awaitsFirstExpansion(Situation situation) {
     ClusterView view = situation.view();
-    return wanted(situation).anyMatch(volume -> Expansions.isPending(view, volume))
-        && wanted(situation).noneMatch(volume -> Expansions.isGranted(view, volume));
+    return memberVolumes(situation).anyMatch(volume -> Expansions.isPending(view, volume))
+        && memberVolumes(situation).noneMatch(volume -> Expansions.isGranted(view, volume));
   }
 
   private static Optional<Decision> restart(Situation situation, List<VolumeView> pending) {
@@ -108,16 +110,16 @@ final class GrowVolumes implements Rule {
             .orElseGet(() -> Restarts.next(situation, pods, "to expand its file system")));
   }
 
-  private static Stream<VolumeView> inPlace(Situation situation) {
-    List<String> migrating = VolumeMigration.pods(situation.view());
-    return wanted(situation).filter(volume -> !migrating.contains(volume.pod()));
+  private static Stream<VolumeView> volumesNotMigrating(Situation situation) {
+    List<String> migrating = VolumeMigration.podsToMigrate(situation.view());
+    return memberVolumes(situation).filter(volume -> !migrating.contains(volume.pod()));
   }
 
-  private static Stream<VolumeView> wanted(Situation situation) {
+  private static Stream<VolumeView> memberVolumes(Situation situation) {
     ClusterView view = situation.view();
     return view.volumes().values().stream()
         .filter(view::owns)
         .filter(volume -> volume.bound() && !volume.deleting())
-        .filter(volume -> situation.wanted(volume.pod()));
+        .filter(volume -> situation.isWanted(volume.pod()));
   }
 }

@@ -17,13 +17,13 @@ final class Hibernate implements Rule {
   private static final int REPLICAS_MAX = 9;
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     if (!view.spec().hibernates()) {
       return Optional.empty();
     }
     Optional<StatefulSetView> set = view.statefulSet();
-    List<String> members = LastKnownList.names(view);
+    List<String> members = LastKnownList.podNames(view);
     if (set.isPresent() && (!view.bootstrapped() || members.isEmpty())) {
       return Optional.of(
           new Decision.Blocked(
@@ -48,17 +48,17 @@ final class Hibernate implements Rule {
                             .formatted(
                                 String.join(", ", members),
                                 view.names().name(),
-                                odd(members.size()),
+                                roundUpToOdd(members.size()),
                                 view.names().namespace()))));
   }
 
   /// The member count can be even if a member was joining or leaving at hibernation.
-  private static int odd(int members) {
+  private static int roundUpToOdd(int members) {
     return Math.min(members | 1, REPLICAS_MAX);
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

@@ -21,23 +21,23 @@ final class KeepAPodForEveryMember implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    int needed = situation.listedPods().orElseGet(() -> LastKnownList.pods(view));
+    int needed = situation.replicasForMembers().orElseGet(() -> LastKnownList.replicasNeeded(view));
     return view.statefulSet()
         .filter(set -> set.replicas() < needed)
         .map(set ->
-            situation.listedPods().isPresent()
-                ? raise(set, needed)
-                : mayHaveLeft(view).orElseGet(() -> raise(set, needed)));
+            situation.replicasForMembers().isPresent()
+                ? scaleUp(set, needed)
+                : awaitPossibleSurvivor(view).orElseGet(() -> scaleUp(set, needed)));
   }
 
   /// While the member list is unknown, waits for a member that is starting or reports another
   /// cluster ID. It may be the survivor of a quorum recovery. Starting the other members would then
   /// revive the old cluster, and clients would reach both.
-  private static Optional<Decision> mayHaveLeft(ClusterView view) {
+  private static Optional<Decision> awaitPossibleSurvivor(ClusterView view) {
     return view.pods().values().stream()
-        .filter(pod -> starts(view, pod) || isInAnotherCluster(view, pod))
+        .filter(pod -> isStarting(view, pod) || isInAnotherCluster(view, pod))
         .findFirst()
         .map(pod ->
             new Decision.Wait(
@@ -47,8 +47,8 @@ final class KeepAPodForEveryMember implements Rule {
                 RECHECK));
   }
 
-  private static boolean starts(ClusterView view, PodView pod) {
-    return view.report(pod.name()).isEmpty() && !view.silentFor(pod, START_MAX);
+  private static boolean isStarting(ClusterView view, PodView pod) {
+    return view.report(pod.name()).isEmpty() && !view.isUnresponsiveFor(pod, START_MAX);
   }
 
   private static boolean isInAnotherCluster(ClusterView view, PodView pod) {
@@ -58,7 +58,7 @@ final class KeepAPodForEveryMember implements Rule {
         .isPresent();
   }
 
-  private static Decision raise(StatefulSetView set, int needed) {
+  private static Decision scaleUp(StatefulSetView set, int needed) {
     return new Decision.Act(
         new Step.ResizeStatefulSet(set, needed),
         Reason.SCALING_OUT,

@@ -20,12 +20,12 @@ final class ManageLimits implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     if (view.confirmedLeader().isEmpty()
         || Standbys.rejectsWrites(view)
         || !SiteOwner.isHere(view)
-        || TenantPlan.postponed(view).isPresent()) {
+        || TenantPlan.postponementReason(view).isPresent()) {
       return Optional.empty();
     }
     Optional<TenantPlan> plan = TenantPlan.of(view);
@@ -39,7 +39,7 @@ final class ManageLimits implements Rule {
     return plan.stream()
         .flatMap(found -> found.changes().stream())
         .map(Step.ChangeLimits::new)
-        .min(Comparator.comparing(step -> Refusals.rests(view, step)))
+        .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
         .<Decision>map(step ->
             new Decision.Act(step, Reason.CHANGING_LIMITS, TenantPlan.describe(step.change())))
         .or(() ->

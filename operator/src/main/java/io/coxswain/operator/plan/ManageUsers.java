@@ -20,23 +20,23 @@ final class ManageUsers implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(1);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     // An import, a standby and a site that is not the owner get their users from elsewhere.
     Optional<UserPlan> plan =
-        Imports.isFollowing(view) || Standbys.inheritsUsers(view) || !SiteOwner.isHere(view)
+        Imports.isImporting(view) || Standbys.inheritsUsers(view) || !SiteOwner.isHere(view)
             ? Optional.empty()
             : UserPlan.of(view);
     Optional<Decision> next =
         plan.stream()
             .flatMap(found -> found.tasks().stream())
             .map(Step.ChangeUsers::new)
-            .min(Comparator.comparing(step -> Refusals.rests(view, step)))
+            .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
             .map(step -> new Decision.Act(step, Reason.CHANGING_USERS, step.task().text()));
-    return next.or(() -> plan.flatMap(ManageUsers::hindrance));
+    return next.or(() -> plan.flatMap(ManageUsers::blocker));
   }
 
-  private static Optional<Decision> hindrance(UserPlan plan) {
+  private static Optional<Decision> blocker(UserPlan plan) {
     if (!plan.awaited().isEmpty()) {
       return Optional.of(
           new Decision.Wait(

@@ -35,7 +35,7 @@ final class MigrateVolumes implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
     if (view.statefulSet().isEmpty() || !settled || situation.health().isEmpty()) {
@@ -54,12 +54,12 @@ final class MigrateVolumes implements Rule {
     }
     return VolumeMigration.isOutdated(view, set)
         // A PVC that is not ours would block the creation of the next StatefulSet.
-        ? Adoption.next(view).or(() -> Optional.of(orphan(situation, set)))
-        : claimAnew(view, set).or(() -> exchange(situation));
+        ? Adoption.next(view).or(() -> Optional.of(recreateStatefulSet(situation, set)))
+        : recreateUnboundVolume(view, set).or(() -> migrateNext(situation));
   }
 
-  private static Decision orphan(Situation situation, StatefulSetView set) {
-    return situation.health().orElseThrow().complete()
+  private static Decision recreateStatefulSet(Situation situation, StatefulSetView set) {
+    return situation.health().orElseThrow().allVotersHealthy()
         ? act(
             new Step.OrphanPods(set),
             "spec.storage changed: recreating the StatefulSet while its pods keep running")
@@ -68,7 +68,7 @@ final class MigrateVolumes implements Rule {
 
   /// Recreates a PVC that was never bound, for example because its storage class does not exist,
   /// once the StatefulSet has a different PVC template.
-  private static Optional<Decision> claimAnew(ClusterView view, StatefulSetView set) {
+  private static Optional<Decision> recreateUnboundVolume(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
         .filter(volume -> view.owns(volume) && !volume.mayHoldData())
         .filter(volume -> !volume.madeFrom().equals(set.volumesFrom()))
@@ -84,22 +84,25 @@ final class MigrateVolumes implements Rule {
   /// Migrates the next member. The extra member goes first if its own volume is outdated, to prove
   /// that new volumes can be provisioned. Its copy is kept, however, while another member's PVC is
   /// Terminating.
-  private static Optional<Decision> exchange(Situation situation) {
+  private static Optional<Decision> migrateNext(Situation situation) {
     ClusterView view = situation.view();
     int replicas = view.spec().wantedReplicas();
     String spare = view.names().pod(replicas);
-    boolean allVote = VolumeMigration.vote(situation.members(), view.names().pods(replicas + 1));
-    if (!allVote || !VolumeMigration.isDue(view) || Removals.halfGone(view).isPresent()) {
+    boolean allVote =
+        VolumeMigration.areAllVoters(situation.members(), view.names().pods(replicas + 1));
+    if (!allVote || !VolumeMigration.isDue(view) || Removals.awaitingCleanup(view).isPresent()) {
       return Optional.empty();
     }
     boolean proven =
         Optional.ofNullable(view.volumes().get(view.names().volume(spare)))
-            .filter(volume -> VolumeMigration.isNew(view, volume.madeFrom()) && !volume.deleting())
+            .filter(volume ->
+                VolumeMigration.isFromCurrentSpec(view, volume.madeFrom()) && !volume.deleting())
             .isPresent();
-    List<String> due = VolumeMigration.pods(view);
-    List<String> urgent = due.stream().filter(pod -> TerminatingVolumes.has(view, pod)).toList();
+    List<String> due = VolumeMigration.podsToMigrate(view);
+    List<String> urgent =
+        due.stream().filter(pod -> TerminatingVolumes.isUsedBy(view, pod)).toList();
     List<String> pods =
-        urgent.isEmpty() || TerminatingVolumes.has(view, spare)
+        urgent.isEmpty() || TerminatingVolumes.isUsedBy(view, spare)
             ? (proven ? due : List.of(spare))
             : urgent;
     String what = "the next volume is migrated";
@@ -108,10 +111,10 @@ final class MigrateVolumes implements Rule {
                 ? StabilityGate.of(situation, what)
                 : StabilityGate.forRepair(situation, what))
             .map(MigrateVolumes::hold)
-            .orElseGet(() -> next(situation, pods)));
+            .orElseGet(() -> removeNext(situation, pods)));
   }
 
-  private static Decision next(Situation situation, List<String> pods) {
+  private static Decision removeNext(Situation situation, List<String> pods) {
     ClusterView view = situation.view();
     LeaderView leader = view.confirmedLeader().orElseThrow();
     Comparator<String> leaderLast = Comparator.comparing(pod -> pod.equals(leader.pod()));
@@ -129,7 +132,7 @@ final class MigrateVolumes implements Rule {
           "the volume of %s is migrated when the other members form a quorum without it"
               .formatted(pod));
     }
-    Optional<String> brokenLink = StabilityGate.linksAfterRemoval(situation, member.memberId());
+    Optional<String> brokenLink = StabilityGate.checkLinksForRemoval(situation, member.memberId());
     if (brokenLink.isPresent()) {
       return hold(brokenLink.get());
     }

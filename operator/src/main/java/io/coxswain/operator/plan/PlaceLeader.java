@@ -22,40 +22,44 @@ import java.util.Set;
 final class PlaceLeader implements Rule {
   /// User preferences apply only once the voters are stable, so that a member that has just
   /// restarted does not become the leader.
-  private static final Set<Objection> PATIENT = EnumSet.of(Objection.AVOIDED, Objection.ELSEWHERE);
+  private static final Set<Objection> REQUIRE_STABILITY =
+      EnumSet.of(Objection.AVOIDED, Objection.ELSEWHERE);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return situation
         .view()
         .confirmedLeader()
         // The store chooses the leader's site.
         .filter(_ -> situation.view().sites().remoteLeader().isEmpty())
         .flatMap(leader ->
-            LeaderTransfer.heir(situation, other -> wouldStay(situation, leader, other))
-                .flatMap(heir -> move(situation, leader, heir)));
+            LeaderTransfer.localSuccessor(
+                    situation, other -> wouldKeepLeadership(situation, leader, other))
+                .flatMap(successor -> move(situation, leader, successor)));
   }
 
   /// Whether the target would keep leadership. A rolling restart moves leadership away from the
   /// last member to restart. If that restart is delayed, the two rules would move it back and
   /// forth.
-  private static boolean wouldStay(Situation situation, LeaderView leader, MemberId other) {
+  private static boolean wouldKeepLeadership(
+      Situation situation, LeaderView leader, MemberId other) {
     return Restarts.isPending(situation.view(), leader.pod())
         || !Restarts.isPending(situation.view(), situation.podOf(other));
   }
 
-  private static Optional<Decision> move(Situation situation, LeaderView leader, MemberId heir) {
-    String pod = situation.podOf(heir);
+  private static Optional<Decision> move(
+      Situation situation, LeaderView leader, MemberId successor) {
+    String pod = situation.podOf(successor);
     boolean settled =
         situation.view().votersHealthyFor(situation.view().spec().wantedUpdate().stable());
     return LeaderChoice.reasonToMove(situation, leader.pod(), pod)
         .filter(objection -> objection != Objection.UNFIT)
-        .filter(objection -> settled || !PATIENT.contains(objection))
+        .filter(objection -> settled || !REQUIRE_STABILITY.contains(objection))
         .map(objection ->
             new Decision.Act(
-                new Step.MoveLeader(pod, heir),
+                new Step.MoveLeader(pod, successor),
                 Reason.PLACING_LEADER,
                 "transferring leadership from %s to %s: %s"
-                    .formatted(leader.pod(), pod, objection.against(leader.pod()))));
+                    .formatted(leader.pod(), pod, objection.describe(leader.pod()))));
   }
 }

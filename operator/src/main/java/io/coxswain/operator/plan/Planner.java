@@ -67,71 +67,73 @@ public final class Planner {
   ///
   /// @param refused the objects that could not be applied
   public Decision decide(ClusterView view, RefusedObjects refused) {
-    Decision decision = first(Situation.of(view, settings, refused));
+    Decision decision = evaluateRules(Situation.of(view, settings, refused));
     // Report refused objects unless there is a step to take or another blocker to report.
     return decision instanceof Decision.Act || decision instanceof Decision.Blocked
         ? decision
-        : refused.told().orElse(decision);
+        : refused.asDecision().orElse(decision);
   }
 
   /// The desired status of each unfinished StoreTask, given the decision for the same view.
-  public List<TaskAnswer> answers(ClusterView view, RefusedObjects refused, Decision decision) {
+  public List<TaskAnswer> taskStatuses(
+      ClusterView view, RefusedObjects refused, Decision decision) {
     Situation situation = Situation.of(view, settings, refused);
     // A task waits only for the task rule or for a rule that stops later rules, so the waits of
     // other rules are not reported in its status.
-    Decision told =
+    Decision reported =
         RULES.stream()
-            .filter(rule -> rule.lastWord() || rule instanceof CarryOutTask)
-            .flatMap(rule -> said(rule, situation).stream())
+            .filter(rule -> rule.stopsLaterRules() || rule instanceof CarryOutTask)
+            .flatMap(rule -> evaluateGuarded(rule, situation).stream())
             .findFirst()
-            .filter(said -> !(said instanceof Decision.Act))
+            .filter(result -> !(result instanceof Decision.Act))
             .orElse(decision);
-    return CarryOutTask.answers(situation, told);
+    return CarryOutTask.statuses(situation, reported);
   }
 
-  private static Optional<Decision> said(Rule rule, Situation situation) {
-    return rule.consider(situation)
-        .map(decision -> decision instanceof Decision.Act act ? orRest(situation, act) : decision);
+  private static Optional<Decision> evaluateGuarded(Rule rule, Situation situation) {
+    return rule.evaluate(situation)
+        .map(decision ->
+            decision instanceof Decision.Act act ? applyGuards(situation, act) : decision);
   }
 
-  private static Decision first(Situation situation) {
+  private static Decision evaluateRules(Situation situation) {
     Optional<Decision> hold = Optional.empty();
     boolean turnAwaited = false;
     for (Rule rule : RULES) {
-      Optional<Decision> said = said(rule, situation);
-      if (said.isEmpty()) {
+      Optional<Decision> result = evaluateGuarded(rule, situation);
+      if (result.isEmpty()) {
         continue;
       }
-      if (said.get() instanceof Decision.Act || rule.lastWord()) {
-        return said.get();
+      if (result.get() instanceof Decision.Act || rule.stopsLaterRules()) {
+        return result.get();
       }
-      turnAwaited |= said.get().why() == Reason.WAITING_FOR_TURN;
+      turnAwaited |= result.get().why() == Reason.WAITING_FOR_TURN;
       // A decision that needs the user takes precedence over a wait.
-      boolean louder =
-          said.get() instanceof Decision.Blocked
+      boolean takesPrecedence =
+          result.get() instanceof Decision.Blocked
               && hold.filter(Decision.Blocked.class::isInstance).isEmpty();
-      hold = louder ? said : hold.or(() -> said);
+      hold = takesPrecedence ? result : hold.or(() -> result);
     }
     Optional<Decision> turn = Turns.whenIdle(situation, turnAwaited);
     return turn.filter(Decision.Act.class::isInstance)
-        .orElse(hold.or(() -> turn).orElseGet(() -> atRest(situation.view())));
+        .orElse(hold.or(() -> turn).orElseGet(() -> idle(situation.view())));
   }
 
   /// Returns `act` if its step may run. Otherwise returns what comes first: a refused object, a
   /// guard's decision, the site's turn or the step's backoff.
-  private static Decision orRest(Situation situation, Decision.Act act) {
-    return situation.refused().stop(situation, act.step())
-        ? situation.refused().told().orElse(act)
+  private static Decision applyGuards(Situation situation, Decision.Act act) {
+    return situation.refused().blocks(situation, act.step())
+        ? situation.refused().asDecision().orElse(act)
         : TerminatingVolumeGuard.check(situation.view(), act)
             .or(() -> NewerFormatGuard.check(situation.view(), act))
             .or(() ->
-                Refusals.rests(situation.view(), act.step())
+                Refusals.isBackingOff(situation.view(), act.step())
                     ? Optional.empty()
-                    : Turns.before(situation, act))
-            .orElseGet(() -> Refusals.orRest(situation.view(), act));
+                    : Turns.beforeStep(situation, act))
+            .orElseGet(() -> Refusals.unlessBackingOff(situation.view(), act));
   }
 
-  private static Decision atRest(ClusterView view) {
+  private static Decision idle(ClusterView view) {
     return new Decision.Rest(
         "%d of %d members, nothing to change"
             .formatted(view.membersByPod().size(), view.spec().wantedReplicas()));

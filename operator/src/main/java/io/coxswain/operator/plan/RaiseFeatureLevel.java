@@ -12,9 +12,9 @@ import java.util.Optional;
 /// Raises the feature level after the soak time. Until then it decides nothing, because a cluster that soaks matches its spec.
 final class RaiseFeatureLevel implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    return FeatureLevelSoak.due(view)
+    return FeatureLevelSoak.dueLevel(view)
         .filter(_ -> FeatureLevelSoak.isAnnounced(view))
         .map(level ->
             new Decision.Act(

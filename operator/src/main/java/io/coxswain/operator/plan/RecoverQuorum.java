@@ -21,7 +21,7 @@ final class RecoverQuorum implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     return view.confirmedLeader().isPresent()
         ? Optional.empty()
@@ -30,10 +30,12 @@ final class RecoverQuorum implements Rule {
 
   private static Decision next(ClusterView view, RecoveryStatus recovery) {
     String survivor = recovery.survivor();
-    Optional<StatefulSetView> deaf = view.statefulSet().filter(set -> !set.hearsOfRecoveries());
-    if (deaf.isPresent()) {
+    Optional<StatefulSetView> outdatedSet =
+        view.statefulSet().filter(set -> !set.supportsRecovery());
+    if (outdatedSet.isPresent()) {
       return act(
-          new Step.UpdateTemplate(deaf.get()), "updating the pod template for the quorum recovery");
+          new Step.UpdateTemplate(outdatedSet.get()),
+          "updating the pod template for the quorum recovery");
     }
     Map<String, String> others = Objects.requireNonNullElse(recovery.others(), Map.of());
     Optional<PodView> other =
@@ -48,7 +50,7 @@ final class RecoverQuorum implements Rule {
               .formatted(other.get().name(), survivor));
     }
     return Optional.ofNullable(view.pods().get(survivor))
-        .filter(pod -> view.reportBefore(recovery).isPresent() && !pod.deleting())
+        .filter(pod -> view.survivorReportBefore(recovery).isPresent() && !pod.deleting())
         .map(pod ->
             act(new Step.DeletePod(pod), survivor + " is restarting as a one-member cluster"))
         .orElseGet(() ->

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// harm.
 final class RefuseInvalidSpec implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     List<String> problems = situation.view().specProblems();
     return problems.isEmpty()
         ? Optional.empty()
@@ -23,7 +23,7 @@ final class RefuseInvalidSpec implements Rule {
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

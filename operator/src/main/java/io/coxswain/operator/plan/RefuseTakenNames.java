@@ -18,31 +18,31 @@ import java.util.stream.Collectors;
 /// adopted if the user allows it, and their members keep running.
 final class RefuseTakenNames implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     List<ObjectView> others =
         view.objects().stream()
             .filter(object -> !view.owns(object) && !view.names().isOptional(object.key()))
             .toList();
     return others.stream()
-        .filter(object -> !view.mayTake(object) && !followsTheVolumes(view, object))
+        .filter(object -> !view.mayAdopt(object) && !dependsOnVolumeAdoption(view, object))
         .findFirst()
         .map(object -> blocked(view, object))
         .or(() ->
             view.statefulSet()
                 .filter(
                     _ -> others.stream().anyMatch(object -> object.kind().equals("StatefulSet")))
-                .map(RefuseTakenNames::take));
+                .map(RefuseTakenNames::recreateStatefulSet));
   }
 
   /// Whether an object is a retained Secret that is kept or discarded with the PVCs, which
   /// [Adoption] handles.
-  private static boolean followsTheVolumes(ClusterView view, ObjectView object) {
+  private static boolean dependsOnVolumeAdoption(ClusterView view, ObjectView object) {
     return RetainedSecret.DISCARD.appliesTo(view, object)
         || RetainedSecret.AWAIT_VOLUMES.appliesTo(view, object);
   }
 
-  private static Decision unmatched(ClusterView view, ObjectView secret) {
+  private static Decision blockedByUnmatchedSecret(ClusterView view, ObjectView secret) {
     String all =
         view.objects().stream()
             .filter(object -> RetainedSecret.of(view, object).isPresent() && view.isForeign(object))
@@ -57,7 +57,7 @@ final class RefuseTakenNames implements Rule {
 
   /// An adopted StatefulSet is recreated, because its immutable PVC template names the earlier
   /// StoreCluster.
-  private static Decision take(StatefulSetView set) {
+  private static Decision recreateStatefulSet(StatefulSetView set) {
     return new Decision.Act(
         new Step.OrphanPods(set),
         Reason.BOOTSTRAPPING,
@@ -66,7 +66,7 @@ final class RefuseTakenNames implements Rule {
 
   private static Decision blocked(ClusterView view, ObjectView object) {
     if (RetainedSecret.of(view, object).isPresent()) {
-      return unmatched(view, object);
+      return blockedByUnmatchedSecret(view, object);
     }
     if (object.orphan()) {
       return new Decision.Blocked(
@@ -81,7 +81,7 @@ final class RefuseTakenNames implements Rule {
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

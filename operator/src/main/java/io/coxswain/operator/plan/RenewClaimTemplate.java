@@ -15,7 +15,7 @@ import java.util.Optional;
 /// not wait for health, and precedes the rules that replace a member: a replacement must not get a volume of the old size.
 final class RenewClaimTemplate implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
     return view.statefulSet()
@@ -33,6 +33,6 @@ final class RenewClaimTemplate implements Rule {
   /// A template that was made from the present spec stays, whatever a webhook has done to it.
   private static boolean isTooSmall(ClusterView view, StatefulSetView set) {
     return set.volumeBytes() < WantedSpace.volumeBytes(view)
-        && !VolumeMigration.isNew(view, set.volumesFrom());
+        && !VolumeMigration.isFromCurrentSpec(view, set.volumesFrom());
   }
 }

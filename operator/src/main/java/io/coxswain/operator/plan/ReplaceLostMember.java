@@ -29,7 +29,7 @@ final class ReplaceLostMember implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
     if (!settled || situation.health().isEmpty()) {
@@ -37,7 +37,7 @@ final class ReplaceLostMember implements Rule {
     }
     Optional<OperationStatus> begun = Replacements.inFlight(view);
     if (begun.isPresent()) {
-      return goOn(situation, begun.get());
+      return continueReplacement(situation, begun.get());
     }
     return mayBegin(view)
         ? situation.members().entrySet().stream()
@@ -51,7 +51,7 @@ final class ReplaceLostMember implements Rule {
   /// planned again afterwards. It does not preempt the cleanup of a removed member, which would be
   /// forgotten.
   private static boolean mayBegin(ClusterView view) {
-    return Removals.halfGone(view).isEmpty();
+    return Removals.awaitingCleanup(view).isEmpty();
   }
 
   /// Requires that the leader also sees the voter as unhealthy. Learners are handled by the join
@@ -66,7 +66,7 @@ final class ReplaceLostMember implements Rule {
 
   private static Decision begin(Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
-    String lost = pod + " " + LostData.of(view, pod).orElseThrow().words();
+    String lost = pod + " " + LostData.of(view, pod).orElseThrow().description();
     Optional<Instant> pause =
         Replacements.pausedUntil(view, situation.settings().replacementPause());
     if (pause.isPresent()) {
@@ -74,7 +74,7 @@ final class ReplaceLostMember implements Rule {
           "%s shortly after another member was replaced, so its replacement is delayed until %s; find out what is damaging the volumes"
               .formatted(lost, Operations.timestamp(pause.get())));
     }
-    return mayGo(situation)
+    return mayRemove(situation)
         ? act(
             new Step.BeginOperation(
                 Operations.begin(
@@ -82,11 +82,12 @@ final class ReplaceLostMember implements Rule {
                     OperationStatus.Type.REPLACE_MEMBER,
                     pod,
                     Removals.withVolume(view, pod, member.memberId()))),
-            lost + (situation.wanted(pod) ? "; replacing it with a new member" : "; removing it"))
-        : hold(lost + waits(situation));
+            lost + (situation.isWanted(pod) ? "; replacing it with a new member" : "; removing it"))
+        : hold(lost + quorumWaitMessage(situation));
   }
 
-  private static Optional<Decision> goOn(Situation situation, OperationStatus operation) {
+  private static Optional<Decision> continueReplacement(
+      Situation situation, OperationStatus operation) {
     ClusterView view = situation.view();
     String pod = operation.member();
     Optional<MemberReport.Listed> member =
@@ -96,20 +97,20 @@ final class ReplaceLostMember implements Rule {
       return Optional.empty();
     }
     return Optional.of(
-        mayGo(situation)
+        mayRemove(situation)
             ? act(
                 new Step.RemoveMember(
                     pod, member.get().memberId(), view.membership().orElseThrow().index()),
                 "removing %s, which has lost its data, from the member list".formatted(pod))
-            : hold("%s has lost its data".formatted(pod) + waits(situation)));
+            : hold("%s has lost its data".formatted(pod) + quorumWaitMessage(situation)));
   }
 
-  private static boolean mayGo(Situation situation) {
+  private static boolean mayRemove(Situation situation) {
     Health health = situation.health().orElseThrow();
     return QuorumMath.mayRemoveDead(health.voterCount(), health.healthyCount());
   }
 
-  private static String waits(Situation situation) {
+  private static String quorumWaitMessage(Situation situation) {
     return "; it is replaced when the other members form a quorum without it; unhealthy: "
         + String.join(", ", situation.health().orElseThrow().unhealthyPods(situation.view()));
   }

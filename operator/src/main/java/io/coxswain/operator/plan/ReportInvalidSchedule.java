@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Asks for a valid backup schedule, without holding up any other rule.
 final class ReportInvalidSchedule implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return BackupSchedule.problem(situation.view())
         .map(problem -> new Decision.Blocked(Reason.SPEC_INVALID, problem));
   }

@@ -22,7 +22,7 @@ final class RestartBootstrap {
   private RestartBootstrap() {}
 
   /// Deletes a StatefulSet that was created from another spec; empty if it is up to date.
-  static Optional<Decision> leave(ClusterView view, StatefulSetView present) {
+  static Optional<Decision> deleteIfOutdated(ClusterView view, StatefulSetView present) {
     if (view.hasFormed()) {
       return Optional.empty();
     }
@@ -46,11 +46,12 @@ final class RestartBootstrap {
     if (view.hasFormed()) {
       return Optional.empty();
     }
-    return relatch(view, genesis, wanted).or(() -> reclaim(view));
+    return recordCorrectedVersion(view, genesis, wanted).or(() -> deleteUnboundVolume(view));
   }
 
   /// Records a corrected image in the status; empty if it is already recorded.
-  static Optional<Decision> relatch(ClusterView view, List<String> genesis, VersionStatus wanted) {
+  static Optional<Decision> recordCorrectedVersion(
+      ClusterView view, List<String> genesis, VersionStatus wanted) {
     if (!WantedVersion.same(wanted, view.status().version())) {
       return Optional.of(
           new Decision.Act(
@@ -61,7 +62,7 @@ final class RestartBootstrap {
     return Optional.empty();
   }
 
-  private static Optional<Decision> reclaim(ClusterView view) {
+  private static Optional<Decision> deleteUnboundVolume(ClusterView view) {
     Optional<VolumeView> unbound =
         view.volumes().values().stream()
             .filter(volume -> view.owns(volume) && !volume.bound())

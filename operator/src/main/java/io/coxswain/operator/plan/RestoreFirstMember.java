@@ -34,27 +34,27 @@ final class RestoreFirstMember implements Rule {
   private static final Duration EVICTION_PAUSE = Duration.ofMinutes(1);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     if (view.status().genesis() == null || view.status().version() == null) {
       return Optional.empty();
     }
     Optional<RestoreStatus> running = Restores.running(view);
-    return Restores.atBirth(view)
+    return Restores.bootstrapRestoreId(view)
         .flatMap(id -> begin(situation, id))
         .or(() -> stopPreviousCluster(view))
         // Clients are waiting, so the first member starts before the restore pod is cleaned up.
         .or(() -> startFirstMember(view))
         .or(() -> removeSurplusPod(view, running))
-        .or(() -> running.map(restore -> goOn(view, restore)));
+        .or(() -> running.map(restore -> continueRestore(view, restore)));
   }
 
   private static Optional<Decision> begin(Situation situation, String id) {
     ClusterView view = situation.view();
-    return RestartBootstrap.relatch(
+    return RestartBootstrap.recordCorrectedVersion(
             view,
             Objects.requireNonNull(view.status().genesis()),
-            WantedVersion.latched(view, situation.settings()))
+            WantedVersion.initial(view, situation.settings()))
         .or(() ->
             Restores.running(view).filter(restore -> restore.id().equals(id)).isPresent()
                 ? Optional.empty()
@@ -81,7 +81,7 @@ final class RestoreFirstMember implements Rule {
         .filter(found ->
             !hasVolume
                 || !isWanted(view, running, found.pod().name())
-                || (running.isEmpty() && Staging.isLeftBehind(view, found)))
+                || (running.isEmpty() && Staging.isOnWrongNode(view, found)))
         .findFirst()
         .map(found ->
             act(
@@ -105,15 +105,16 @@ final class RestoreFirstMember implements Rule {
         .orElse(true);
   }
 
-  private static Decision goOn(ClusterView view, RestoreStatus restore) {
+  private static Decision continueRestore(ClusterView view, RestoreStatus restore) {
     Optional<RestoreSource> source = Restores.source(view, restore);
     if (source.isEmpty()) {
       return end(restore, Phase.FAILED, "the restore was cancelled");
     }
     Optional<AuxiliaryPodView> pod = Staging.pod(view, restore.id());
-    boolean unstaged = restore.taskUid() != null && pod.filter(Staging::hasPassed).isEmpty();
+    boolean unstaged =
+        restore.taskUid() != null && pod.filter(Staging::hasFinishedOnlinePhase).isEmpty();
     if (unstaged
-        && Staging.serves(view)
+        && Staging.mayBeServing(view)
         && view.statefulSet().filter(set -> set.replicas() > 0).isPresent()) {
       return end(
           restore,
@@ -122,7 +123,7 @@ final class RestoreFirstMember implements Rule {
     }
     return stopMembers(view, pod.filter(AuxiliaryPodView::hasSucceeded).isPresent())
         .or(() -> provideVolume(view))
-        .or(() -> pod.map(found -> watch(restore, found)))
+        .or(() -> pod.map(found -> checkRestorePod(restore, found)))
         .orElseGet(() ->
             switch (source.get()) {
               case RestoreSource.Found found ->
@@ -152,7 +153,7 @@ final class RestoreFirstMember implements Rule {
         .map(found ->
             act(new Step.ResizeStatefulSet(found, 0), "stopping all members for the restore"))
         .or(() ->
-            set.filter(found -> !found.hearsOfRecoveries())
+            set.filter(found -> !found.supportsRecovery())
                 .map(found ->
                     act(
                         new Step.UpdateTemplate(found),
@@ -180,7 +181,7 @@ final class RestoreFirstMember implements Rule {
     }
     boolean corrected =
         !volume.mayHoldData()
-            && !volume.madeFrom().equals(Optional.of(MadeFrom.volumes(view.spec())));
+            && !volume.madeFrom().equals(Optional.of(MadeFrom.storageFingerprint(view.spec())));
     return corrected
         ? Optional.of(
             act(
@@ -189,9 +190,9 @@ final class RestoreFirstMember implements Rule {
         : Optional.empty();
   }
 
-  private static Decision watch(RestoreStatus restore, AuxiliaryPodView helper) {
+  private static Decision checkRestorePod(RestoreStatus restore, AuxiliaryPodView helper) {
     if (helper.hasSucceeded()) {
-      return end(restore, Phase.SUCCEEDED, helper.words());
+      return end(restore, Phase.SUCCEEDED, helper.message());
     }
     if (Staging.needsStoppedMember(helper)) {
       return act(
@@ -199,21 +200,21 @@ final class RestoreFirstMember implements Rule {
           "recreating %s now that the members have stopped".formatted(helper.pod().name()));
     }
     if (restore.taskUid() != null && Staging.hasFailed(helper)) {
-      return end(restore, Phase.FAILED, helper.words());
+      return end(restore, Phase.FAILED, helper.message());
     }
     if (helper.wasEvicted() && helper.unchangedFor().compareTo(EVICTION_PAUSE) >= 0) {
-      return act(new Step.DeleteRestorePod(helper.pod()), helper.words() + "; recreating it");
+      return act(new Step.DeleteRestorePod(helper.pod()), helper.message() + "; recreating it");
     }
-    return helper.pod().running() || helper.words().isEmpty()
+    return helper.pod().running() || helper.message().isEmpty()
         ? hold(Restores.progress(helper))
-        : new Decision.Blocked(Reason.RESTORE_FAILING, helper.words());
+        : new Decision.Blocked(Reason.RESTORE_FAILING, helper.message());
   }
 
   /// Stops pods that started just before the ConfigMap named the restore, and so run the old
   /// cluster.
   private static Optional<Decision> stopPreviousCluster(ClusterView view) {
     List<String> previous =
-        view.status().openRecovery().filter(open -> Restores.isOf(view, open)).stream()
+        view.status().openRecovery().filter(open -> Restores.isRestoreRecovery(view, open)).stream()
             .flatMap(open ->
                 view.pods().keySet().stream()
                     .filter(pod ->
@@ -236,7 +237,7 @@ final class RestoreFirstMember implements Rule {
 
   /// Starts only member 0, because the others still hold the old cluster's data.
   private static Optional<Decision> startFirstMember(ClusterView view) {
-    return Restores.toStartFrom(view)
+    return Restores.awaitingActivation(view)
         .flatMap(_ -> view.statefulSet())
         .filter(set -> set.replicas() == 0)
         .map(set ->
@@ -245,10 +246,10 @@ final class RestoreFirstMember implements Rule {
                 view.names().pod(0) + " is starting from the restored data"));
   }
 
-  private static Decision end(RestoreStatus restore, Phase phase, String words) {
+  private static Decision end(RestoreStatus restore, Phase phase, String message) {
     return act(
-        new Step.SetRestore(restore.ended(phase, words)),
-        phase == Phase.SUCCEEDED ? words : "nothing was restored: " + words);
+        new Step.SetRestore(restore.ended(phase, message)),
+        phase == Phase.SUCCEEDED ? message : "nothing was restored: " + message);
   }
 
   private static Decision act(Step step, String message) {
@@ -260,7 +261,7 @@ final class RestoreFirstMember implements Rule {
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

@@ -37,7 +37,7 @@ final class RollByOne implements Rule {
   private static final String GIVEN_UP = "[CLUSTER_GIVEN_UP]";
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     VersionStatus present = view.status().version();
     if (present == null || view.statefulSet().filter(set -> !set.deleting()).isEmpty()) {
@@ -52,10 +52,10 @@ final class RollByOne implements Rule {
       return Optional.of(
           Restarts.act(new Step.SetVersion(wanted), "updating all members to " + wanted.image()));
     }
-    return template(view).or(() -> pods(situation));
+    return updateTemplate(view).or(() -> restartOutdatedPods(situation));
   }
 
-  private static Optional<Decision> template(ClusterView view) {
+  private static Optional<Decision> updateTemplate(ClusterView view) {
     StatefulSetView set = view.statefulSet().orElseThrow();
     if (!set.template().revision().equals(PodRevision.of(view))) {
       return Optional.of(
@@ -71,26 +71,26 @@ final class RollByOne implements Rule {
         : Optional.empty();
   }
 
-  private static Optional<Decision> pods(Situation situation) {
+  private static Optional<Decision> restartOutdatedPods(Situation situation) {
     ClusterView view = situation.view();
     Rollout rollout = Rollout.of(view);
     List<PodView> outdated =
         rollout.outdated().stream()
             // A pod whose volume is on excluded nodes is restarted by the volume migration instead.
-            .filter(pod -> !pod.deleting() && !VolumeMigration.isLeftBehind(view, pod.name()))
+            .filter(pod -> !pod.deleting() && !VolumeMigration.isOnExcludedNodes(view, pod.name()))
             .toList();
     List<PodView> members =
         outdated.stream().filter(pod -> situation.members().containsKey(pod.name())).toList();
-    boolean ofNobody = members.isEmpty() && situation.health().isPresent();
-    if (outdated.isEmpty() || ofNobody) {
+    boolean onlyNonMembers = members.isEmpty() && situation.health().isPresent();
+    if (outdated.isEmpty() || onlyNonMembers) {
       return Optional.empty();
     }
     if (view.spec().wantedUpdate().byHand()) {
-      return Optional.of(new Decision.Blocked(Reason.ROLLING_OUT, whatToDelete(view, outdated)));
+      return Optional.of(new Decision.Blocked(Reason.ROLLING_OUT, onDeleteMessage(view, outdated)));
     }
-    Optional<PodView> failing = failing(view, rollout);
+    Optional<PodView> failing = failingUpdatedPod(view, rollout);
     if (failing.isPresent()) {
-      return failing.map(pod -> Restarts.hold(whyItFails(view, pod)));
+      return failing.map(pod -> Restarts.hold(failureMessage(view, pod)));
     }
     // Another pod may bring back the quorum that lets the data move off a Terminating PVC.
     Optional<PodView> idle =
@@ -107,7 +107,7 @@ final class RollByOne implements Rule {
             .orElseGet(() -> Restarts.next(situation, members, "with the changed spec")));
   }
 
-  private static String whatToDelete(ClusterView view, List<PodView> outdated) {
+  private static String onDeleteMessage(ClusterView view, List<PodView> outdated) {
     Optional<String> leader = view.confirmedLeader().map(LeaderView::pod);
     return "spec.update.type is OnDelete: to apply the new spec, delete these pods one at a time%s: %s"
         .formatted(
@@ -118,7 +118,7 @@ final class RollByOne implements Rule {
   /// Finds an updated pod that is not running, which pauses the rollout until it runs. Members that
   /// lost their data, have no volume yet or were abandoned by a quorum recovery are ignored,
   /// because the pod spec is not their problem.
-  private static Optional<PodView> failing(ClusterView view, Rollout rollout) {
+  private static Optional<PodView> failingUpdatedPod(ClusterView view, Rollout rollout) {
     // Without a quorum no pod is ready, and the quorum may need the outdated ones.
     boolean hasLeader = view.confirmedLeader().isPresent();
     return view.pods().values().stream()
@@ -137,12 +137,12 @@ final class RollByOne implements Rule {
         .isPresent();
   }
 
-  private static String whyItFails(ClusterView view, PodView pod) {
+  private static String failureMessage(ClusterView view, PodView pod) {
     return "%s is not running with the new spec: %s; the rolling update is on hold until the pod runs or the change is reverted"
         .formatted(
             pod.name(),
             PodTrouble.of(view, pod.name())
-                .or(() -> pod.lastError().map(PodTrouble::ended))
+                .or(() -> pod.lastError().map(PodTrouble::describeTermination))
                 .orElse("its container is in a crash loop"));
   }
 }

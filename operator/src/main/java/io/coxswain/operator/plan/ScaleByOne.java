@@ -31,12 +31,13 @@ final class ScaleByOne implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     Optional<MemberReport.Membership> list = view.membership();
     int wanted = situation.wantedMembers();
     if (list.isEmpty()) {
-      return situation.listedPods().isEmpty() && LastKnownList.pods(view) == wanted
+      return situation.replicasForMembers().isEmpty()
+              && LastKnownList.replicasNeeded(view) == wanted
           ? Optional.empty()
           : Optional.of(
               hold("membership changes are on hold because the cluster has no confirmed leader"));
@@ -45,7 +46,7 @@ final class ScaleByOne implements Rule {
         view.names().pods(wanted).stream()
             .filter(pod -> !situation.members().containsKey(pod))
             .findFirst();
-    if (missing.isEmpty() && situation.listedPods().equals(Optional.of(wanted))) {
+    if (missing.isEmpty() && situation.replicasForMembers().equals(Optional.of(wanted))) {
       return Optional.empty();
     }
     if (list.get().changing()) {
@@ -53,15 +54,15 @@ final class ScaleByOne implements Rule {
     }
     // A new operation would overwrite the removal in the status, and its PVC would never be
     // deleted.
-    if (Removals.halfGone(view).isPresent()) {
+    if (Removals.awaitingCleanup(view).isPresent()) {
       return Optional.of(hold("waiting for the pod and PVC of a removed member to be deleted"));
     }
     // A surplus learner never becomes ready, so joins, restarts and migrations would all wait for
     // it.
     Optional<String> surplusLearner =
-        situation.learner().map(Map.Entry::getKey).filter(pod -> !situation.wanted(pod));
+        situation.learner().map(Map.Entry::getKey).filter(pod -> !situation.isWanted(pod));
     if (surplusLearner.isPresent()) {
-      return Optional.of(in(situation, surplusLearner.get()));
+      return Optional.of(scaleIn(situation, surplusLearner.get()));
     }
     return missing.isPresent()
         ? SiteScaling.beforeAdding(situation, missing.get())
@@ -69,10 +70,12 @@ final class ScaleByOne implements Rule {
         : SiteScaling.beforeRemoving(view)
             .or(() ->
                 Optional.of(
-                    in(situation, view.names().pod(situation.listedPods().orElseThrow() - 1))));
+                    scaleIn(
+                        situation,
+                        view.names().pod(situation.replicasForMembers().orElseThrow() - 1))));
   }
 
-  private static Decision in(Situation situation, String pod) {
+  private static Decision scaleIn(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
     MemberReport.Listed member = Objects.requireNonNull(situation.members().get(pod));
@@ -90,7 +93,7 @@ final class ScaleByOne implements Rule {
           "%s is removed when the other members form a quorum; unhealthy: %s"
               .formatted(pod, String.join(", ", health.unhealthyPods(view))));
     }
-    Optional<String> brokenLink = StabilityGate.linksAfterRemoval(situation, id);
+    Optional<String> brokenLink = StabilityGate.checkLinksForRemoval(situation, id);
     if (brokenLink.isPresent()) {
       return hold(brokenLink.get());
     }
@@ -100,14 +103,14 @@ final class ScaleByOne implements Rule {
             : Removals.withVolume(view, pod, id);
     OperationStatus intent =
         Operations.begin(view, OperationStatus.Type.REMOVE_MEMBER, pod, leaving);
-    if (!Removals.isAnnounced(view, intent)) {
+    if (!Removals.isRecorded(view, intent)) {
       return begin(intent, Reason.SCALING_IN);
     }
     boolean leads = view.confirmedLeader().orElseThrow().report().memberId().equals(id);
     return leads
         ? LeaderTransfer.from(situation, id, Reason.SCALING_IN, "it is removed")
         : act(
-            new Step.RemoveMember(pod, id, index(view)),
+            new Step.RemoveMember(pod, id, membershipIndex(view)),
             Reason.SCALING_IN,
             "removing %s from the member list".formatted(pod));
   }
@@ -117,7 +120,7 @@ final class ScaleByOne implements Rule {
     return act(new Step.BeginOperation(operation), reason, doing + operation.member());
   }
 
-  static long index(ClusterView view) {
+  static long membershipIndex(ClusterView view) {
     return view.membership().orElseThrow().index();
   }
 

@@ -11,9 +11,9 @@ import java.util.Optional;
 /// quorum recovery from an accidental restore of other data.
 final class StopAtAnotherCluster implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    return view.strangeClusterId().map(id -> blocked(view, id));
+    return view.unexpectedClusterId().map(id -> blocked(view, id));
   }
 
   private static Decision blocked(ClusterView view, String id) {
@@ -28,7 +28,7 @@ final class StopAtAnotherCluster implements Rule {
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

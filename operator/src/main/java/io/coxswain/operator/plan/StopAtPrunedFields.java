@@ -11,13 +11,13 @@ import java.util.Optional;
 /// and a standby would lose its replicator.
 final class StopAtPrunedFields implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return PrunedFields.describe(situation.view())
         .map(why -> new Decision.Blocked(Reason.FIELDS_PRUNED, why));
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// Blocks all changes while `spec.paused` is set.
 final class StopWhilePaused implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return situation.view().spec().changesStopped()
         ? Optional.of(
             new Decision.Blocked(
@@ -19,7 +19,7 @@ final class StopWhilePaused implements Rule {
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

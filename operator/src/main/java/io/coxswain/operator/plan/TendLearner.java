@@ -31,49 +31,51 @@ final class TendLearner implements Rule {
   private static final Duration USUAL_START = Duration.ofSeconds(45);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     Optional<Map.Entry<String, MemberReport.Listed>> learner = situation.learner();
     if (learner.isEmpty()
         || situation.health().isEmpty()
-        || !situation.wanted(learner.get().getKey())) {
+        || !situation.isWanted(learner.get().getKey())) {
       return Optional.empty();
     }
     String pod = learner.get().getKey();
     MemberReport.Listed member = learner.get().getValue();
-    if (caughtUp(situation.view(), member)) {
+    if (hasStayedCaughtUp(situation.view(), member)) {
       return Optional.of(promote(situation, pod, member));
     }
     return Optional.of(
-        overdue(situation, pod, member)
+        removeIfOverdue(situation, pod, member)
             .orElseGet(() -> {
               String missing =
-                  member.started()
+                  member.hasStarted()
                       ? "the learner %s is catching up and will then be promoted to voter"
                           .formatted(pod)
-                      : starting(situation.view(), pod);
+                      : startupMessage(situation.view(), pod);
               return new Decision.Wait(Reason.SCALING_OUT, missing, RECHECK);
             }));
   }
 
   /// Describes a learner that has not started. The usual startup delay is not reported as a
   /// problem.
-  private static String starting(ClusterView view, String pod) {
+  private static String startupMessage(ClusterView view, String pod) {
     boolean clean =
-        !view.hindrances().containsKey(pod)
+        !view.podBlockers().containsKey(pod)
             && Optional.ofNullable(view.pods().get(pod)).flatMap(PodView::lastError).isEmpty()
-            && Joins.of(view, pod).filter(join -> Joins.late(view, join, USUAL_START)).isEmpty();
+            && Joins.of(view, pod)
+                .filter(join -> Joins.isOverdue(view, join, USUAL_START))
+                .isEmpty();
     return clean
         ? "%s is starting as a learner".formatted(pod)
-        : "%s has not started yet: %s".formatted(pod, Joins.trouble(view, pod));
+        : "%s has not started yet: %s".formatted(pod, Joins.failureReason(view, pod));
   }
 
   /// Removes a learner that missed the join deadline. An active learner is kept however long it
   /// takes, because a replacement would start from scratch.
-  private static Optional<Decision> overdue(
+  private static Optional<Decision> removeIfOverdue(
       Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     Optional<OperationStatus> join = Joins.of(view, pod);
-    if (join.isEmpty() || heardOf(view, member)) {
+    if (join.isEmpty() || isRecentlyActive(view, member)) {
       return Optional.empty();
     }
     if (Removals.of(view)
@@ -81,22 +83,22 @@ final class TendLearner implements Rule {
         .isPresent()) {
       return Optional.of(
           new Decision.Act(
-              new Step.RemoveMember(pod, member.memberId(), index(situation)),
+              new Step.RemoveMember(pod, member.memberId(), membershipIndex(situation)),
               Reason.DEADLINE_EXCEEDED,
               "%s did not join within %s; removing the learner"
                   .formatted(pod, situation.settings().joinDeadline())));
     }
-    return join.filter(begun -> Joins.late(view, begun, situation.settings().joinDeadline()))
+    return join.filter(begun -> Joins.isOverdue(view, begun, situation.settings().joinDeadline()))
         .map(begun ->
             new Decision.Act(
-                new Step.BeginOperation(Joins.failed(view, begun, member)),
+                new Step.BeginOperation(Joins.markFailed(view, begun, member)),
                 Reason.DEADLINE_EXCEEDED,
                 "%s did not join within %s: %s"
                     .formatted(
-                        pod, situation.settings().joinDeadline(), Joins.trouble(view, pod))));
+                        pod, situation.settings().joinDeadline(), Joins.failureReason(view, pod))));
   }
 
-  private static boolean heardOf(ClusterView view, MemberReport.Listed member) {
+  private static boolean isRecentlyActive(ClusterView view, MemberReport.Listed member) {
     return view.confirmedLeader().stream()
         .flatMap(leader -> leader.report().raft().progress().stream())
         .anyMatch(peer -> peer.memberId().equals(member.memberId()) && peer.recentlyActive());
@@ -115,21 +117,21 @@ final class TendLearner implements Rule {
           RECHECK);
     }
     return new Decision.Act(
-        new Step.Promote(pod, member.memberId(), index(situation)),
+        new Step.Promote(pod, member.memberId(), membershipIndex(situation)),
         Reason.SCALING_OUT,
         "%s has caught up; promoting it to voter".formatted(pod));
   }
 
-  private static boolean caughtUp(ClusterView view, MemberReport.Listed member) {
+  private static boolean hasStayedCaughtUp(ClusterView view, MemberReport.Listed member) {
     Optional<CaughtUp> seen = view.memory().caughtUp();
-    return member.started()
-        && MemoryUpdate.caughtUp(view).equals(Optional.of(member.memberId()))
+    return member.hasStarted()
+        && MemoryUpdate.caughtUpLearner(view).equals(Optional.of(member.memberId()))
         && seen.filter(found -> found.member().equals(member.memberId()))
             .filter(found -> view.upMillis() - found.sinceMillis() >= CAUGHT_UP_FOR_MILLIS)
             .isPresent();
   }
 
-  private static long index(Situation situation) {
+  private static long membershipIndex(Situation situation) {
     return situation.view().membership().orElseThrow().index();
   }
 }

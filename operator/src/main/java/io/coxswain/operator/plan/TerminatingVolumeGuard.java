@@ -20,7 +20,7 @@ final class TerminatingVolumeGuard {
   /// The decision that replaces the step; empty if the step is safe.
   static Optional<Decision> check(ClusterView view, Decision.Act act) {
     if (act.step() instanceof Step.RemoveMember removal
-        && TerminatingVolumes.hasOnlySoundCopy(view, removal.pod())) {
+        && TerminatingVolumes.holdsOnlySafeCopy(view, removal.pod())) {
       return Optional.of(
           new Decision.Wait(
               Reason.VOLUME_TERMINATING,
@@ -52,7 +52,7 @@ final class TerminatingVolumeGuard {
 
   /// A restart waits for the volume migration. Hibernation, a restore and a lost quorum keep the migration from running.
   private static Decision hold(ClusterView view, Decision.Act act, String pod) {
-    String danger = TerminatingVolumes.danger(view, pod);
+    String danger = TerminatingVolumes.describeDataLoss(view, pod);
     if (view.spec().hibernates()) {
       return new Decision.Blocked(
           Reason.VOLUME_TERMINATING,

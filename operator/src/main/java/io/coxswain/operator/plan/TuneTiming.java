@@ -19,17 +19,17 @@ import java.util.Optional;
 /// unhealthy, because a longer timeout may be the fix.
 final class TuneTiming implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     TimingSpec spec = situation.view().spec().wantedTiming();
     return situation
         .view()
         .confirmedLeader()
         .filter(_ -> SiteOwner.isHere(situation.view()))
         .map(LeaderView::report)
-        .flatMap(leader -> policy(spec, leader).or(() -> fixed(spec, leader)));
+        .flatMap(leader -> applyPolicy(spec, leader).or(() -> applyFixedTiming(spec, leader)));
   }
 
-  private static Optional<Decision> policy(TimingSpec spec, MemberReport leader) {
+  private static Optional<Decision> applyPolicy(TimingSpec spec, MemberReport leader) {
     Tuning.Policy wanted =
         new Tuning.Policy(
             spec.wantedMode() == TimingSpec.Mode.AUTO,
@@ -47,7 +47,7 @@ final class TuneTiming implements Rule {
                     .formatted(wanted.automatic() ? "configuring" : "disabling")));
   }
 
-  private static Optional<Decision> fixed(TimingSpec spec, MemberReport leader) {
+  private static Optional<Decision> applyFixedTiming(TimingSpec spec, MemberReport leader) {
     // A timing entry and a membership change are never pending together.
     if (spec.wantedMode() != TimingSpec.Mode.FIXED
         || spec.heartbeatMillis() == null
@@ -61,7 +61,7 @@ final class TuneTiming implements Rule {
             spec.heartbeatMillis(),
             spec.electionMillis(),
             Math.min(current.jitterMillis(), spec.electionMillis()));
-    return wanted.sameBeat(current)
+    return wanted.equalsIgnoringJitter(current)
         ? Optional.empty()
         : Optional.of(
             new Decision.Act(

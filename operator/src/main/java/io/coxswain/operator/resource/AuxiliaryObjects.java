@@ -42,7 +42,7 @@ public final class AuxiliaryObjects {
         .ifPresent(spec ->
             wanted.addAll(List.of(agent(view, spec), Services.helper(view, AuxiliaryPod.BACKUP))));
     ImportSpec spec = view.spec().importFrom();
-    if (spec != null && Imports.isFollowing(view)) {
+    if (spec != null && Imports.isImporting(view)) {
       wanted.add(importer(view, spec));
       wanted.add(
           StatefulSets.claim(view)
@@ -69,7 +69,7 @@ public final class AuxiliaryObjects {
         && ((object.name().equals(AuxiliaryPod.BACKUP.objectName(view.names()))
                 && view.spec().backup() == null)
             || (object.name().equals(AuxiliaryPod.IMPORT.objectName(view.names()))
-                && Imports.isOpen(view))
+                && Imports.hasSwitchedOver(view))
             || (object.name().equals(AuxiliaryPod.REPLICATOR.objectName(view.names()))
                 && view.spec().standby() == null)
             || (object
@@ -86,9 +86,9 @@ public final class AuxiliaryObjects {
 
   private static Deployment agent(ClusterView view, BackupSpec spec) {
     AuxiliaryPodBuilder agent = new AuxiliaryPodBuilder(view, AuxiliaryPod.BACKUP, "backup", "run");
-    agent.storage(spec.storage());
-    agent.members();
-    agent.leaveSilentNodeEarly();
+    agent.addStorage(spec.storage());
+    agent.addMemberAccess();
+    agent.shortenNodeFailureToleration();
     agent
         .flags
         .add("cluster-id", view.status().clusterId())
@@ -99,8 +99,8 @@ public final class AuxiliaryObjects {
     Optional.ofNullable(spec.retention())
         .ifPresent(kept ->
             agent.flags.add("keep-count", kept.count()).add("keep-for", agentAge(kept.age())));
-    return EphemeralStorage.withNeed(
-        view, agent.deployment(Backups.rest(view).isEmpty(), Backups.revision(view)));
+    return EphemeralStorage.withRequiredSize(
+        view, agent.deployment(Backups.suspensionReason(view).isEmpty(), Backups.revision(view)));
   }
 
   /// Converts weeks to days, because the agent accepts only hours and days.
@@ -113,16 +113,16 @@ public final class AuxiliaryObjects {
   private static Deployment importer(ClusterView view, ImportSpec spec) {
     String name = AuxiliaryPod.IMPORT.objectName(view.names());
     AuxiliaryPodBuilder importer = new AuxiliaryPodBuilder(view, AuxiliaryPod.IMPORT, "import");
-    importer.members();
+    importer.addMemberAccess();
     importer
         .flags
-        .add("directory", importer.claim("journal", name, "/import"))
+        .add("directory", importer.mountPvc("journal", name, "/import"))
         .add("etcd-endpoints", String.join(",", spec.endpoints()));
     importer.container.addToVolumeMounts(ScratchVolumes.directoryOf("journal"));
-    importer.secret("etcd-credentials", spec.credentialsSecretName(), "");
+    importer.mountSecret("etcd-credentials", spec.credentialsSecretName(), "");
     ImportSpec.Learner learner = spec.learner();
     if (learner != null) {
-      String usual =
+      String defaultUrl =
           "%s://%s.%s.svc:%d"
               .formatted(
                   learner.secretName() == null ? "http" : "https",
@@ -131,9 +131,9 @@ public final class AuxiliaryObjects {
                   ClusterNames.PEER_PORT);
       importer
           .flags
-          .add("learner-url", Objects.requireNonNullElse(learner.peerURL(), usual))
+          .add("learner-url", Objects.requireNonNullElse(learner.peerURL(), defaultUrl))
           .add("learner-port", ClusterNames.PEER_PORT);
-      importer.secret("learner-credentials", learner.secretName(), "");
+      importer.mountSecret("learner-credentials", learner.secretName(), "");
       importer.container.addToPorts(StorePorts.port("peer", ClusterNames.PEER_PORT));
     }
     return importer.deployment(true, "");
@@ -144,19 +144,20 @@ public final class AuxiliaryObjects {
   private static Deployment replicator(ClusterView view, StandbySpec spec) {
     AuxiliaryPodBuilder replicator =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.REPLICATOR, "standby", "run");
-    replicator.members();
-    replicator.remote(spec);
-    Optional.ofNullable(spec.remoteBackups()).ifPresent(replicator::storage);
-    replicator.leaveSilentNodeEarly();
+    replicator.addMemberAccess();
+    replicator.addRemoteAccess(spec);
+    Optional.ofNullable(spec.remoteBackups()).ifPresent(replicator::addStorage);
+    replicator.shortenNodeFailureToleration();
     return replicator.deployment(!view.spec().hibernates(), "");
   }
 
   /// Builds the restore pod. The kubelet restarts its container, with backoff, until it succeeds.
-  public static Pod restoring(ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
+  public static Pod restorePod(
+      ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
     ClusterNames names = view.names();
     String first = names.pod(0);
-    AuxiliaryPodBuilder helper = reading(view, source);
-    var _ = helper.claim(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
+    AuxiliaryPodBuilder helper = restoreFrom(view, source);
+    var _ = helper.mountPvc(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
     helper
         .flags
         .add("result-file", "/dev/termination-log")
@@ -167,14 +168,14 @@ public final class AuxiliaryObjects {
         .add("name", first)
         .add("initial-cluster", InitialCluster.of(view, List.of(first)))
         .add("initial-cluster-token", restore.id())
-        .add("users", source instanceof RestoreSource.Stored ? Restores.users(view) : "keep")
-        .add("importing", Imports.isFollowing(view));
+        .add("users", source instanceof RestoreSource.Stored ? Restores.usersFlag(view) : "keep")
+        .add("importing", Imports.isImporting(view));
     helper.pod.withRestartPolicy("OnFailure");
-    if (Imports.isFollowing(view)) {
+    if (Imports.isImporting(view)) {
       helper.shareNodeWith(AuxiliaryPod.IMPORT.selector(names));
     } else if (Staging.firstMember(view).isPresent()) {
       helper.shareNodeWith(Map.of("statefulset.kubernetes.io/pod-name", first));
-      helper.requestLittleCpu();
+      helper.capCpuRequest();
     }
     PodTemplateSpec template = helper.template(restore.id());
     return new PodBuilder()
@@ -187,35 +188,36 @@ public final class AuxiliaryObjects {
         .build();
   }
 
-  private static AuxiliaryPodBuilder reading(ClusterView view, RestoreSource.Found source) {
+  private static AuxiliaryPodBuilder restoreFrom(ClusterView view, RestoreSource.Found source) {
     return switch (source) {
-      case RestoreSource.Stored stored -> readingStorage(view, stored.storage());
-      case RestoreSource.OwnData _ -> readingOwnData(view);
-      case RestoreSource.Primary(StandbySpec remote) -> readingPrimary(view, remote);
+      case RestoreSource.Stored stored -> restoreFromStorage(view, stored.storage());
+      case RestoreSource.OwnData _ -> restoreFromOwnData(view);
+      case RestoreSource.Primary(StandbySpec remote) -> restoreFromPrimary(view, remote);
     };
   }
 
-  private static AuxiliaryPodBuilder readingPrimary(ClusterView view, StandbySpec remote) {
+  private static AuxiliaryPodBuilder restoreFromPrimary(ClusterView view, StandbySpec remote) {
     AuxiliaryPodBuilder helper =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "standby", "seed");
-    helper.scratch();
-    helper.remote(remote);
+    helper.addScratchSpace();
+    helper.addRemoteAccess(remote);
     return helper;
   }
 
-  private static AuxiliaryPodBuilder readingOwnData(ClusterView view) {
+  private static AuxiliaryPodBuilder restoreFromOwnData(ClusterView view) {
     AuxiliaryPodBuilder helper = new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "rebuild");
-    helper.scratch();
+    helper.addScratchSpace();
     helper.flags.add("data-dir", StoreContainer.DATA_DIR);
     return helper;
   }
 
-  private static AuxiliaryPodBuilder readingStorage(ClusterView view, BackupStorageSpec storage) {
+  private static AuxiliaryPodBuilder restoreFromStorage(
+      ClusterView view, BackupStorageSpec storage) {
     AuxiliaryPodBuilder helper =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
-    Staging.relay(view, storage)
+    Staging.relayAddress(view, storage)
         .ifPresentOrElse(
-            agent -> helper.relayedStorage(storage, agent), () -> helper.storage(storage));
+            agent -> helper.addRelayedStorage(storage, agent), () -> helper.addStorage(storage));
     return helper;
   }
 }

@@ -38,7 +38,7 @@ final class AuxiliaryPodBuilder {
 
   /// How long a helper tolerates a failed node, instead of the default five minutes. Nothing is
   /// copied in that time, and running two agents or replicators at once is safe.
-  private static final long SILENT_NODE_SECONDS = 15;
+  private static final long NODE_FAILURE_TOLERATION_SECONDS = 15;
 
   final Flags flags;
   final PodSpecBuilder pod;
@@ -61,7 +61,7 @@ final class AuxiliaryPodBuilder {
     }
     this.container =
         StoreContainer.base(view, Objects.requireNonNull(view.status().version()))
-            .withName(kind.word())
+            .withName(kind.label())
             .withPorts(StorePorts.port("metrics", AuxiliaryClient.PORT))
             .withEnv(PodSettings.of(view).env())
             .addToEnv(new EnvVar("COXSWAIN_REQUEST_TOKEN", view.uid(), null))
@@ -73,7 +73,7 @@ final class AuxiliaryPodBuilder {
   /// Mounts a Secret, if one is named, and passes its path in a flag.
   ///
   /// @param entry the file that the flag points to; empty for the directory
-  void secret(String flag, @Nullable String secret, String entry) {
+  void mountSecret(String flag, @Nullable String secret, String entry) {
     if (secret != null) {
       pod.addNewVolume()
           .withName(flag)
@@ -87,7 +87,7 @@ final class AuxiliaryPodBuilder {
   }
 
   /// Mounts a PVC and returns the mount path.
-  String claim(String volume, String claim, String path) {
+  String mountPvc(String volume, String claim, String path) {
     pod.addNewVolume()
         .withName(volume)
         .withNewPersistentVolumeClaim()
@@ -102,16 +102,16 @@ final class AuxiliaryPodBuilder {
     return path;
   }
 
-  void scratch() {
+  void addScratchSpace() {
     ScratchVolumes.provide(view, pod, container);
     flags.add("scratch", ScratchVolumes.PATH).add("own-scratch", true);
   }
 
-  void storage(BackupStorageSpec storage) {
-    scratch();
-    secret("encryption-key", storage.encryptionSecretName(), "key");
+  void addStorage(BackupStorageSpec storage) {
+    addScratchSpace();
+    mountSecret("encryption-key", storage.encryptionSecretName(), "key");
     Optional.ofNullable(storage.claimName())
-        .ifPresent(name -> flags.add("storage", claim("storage", name, "/claims/" + name)));
+        .ifPresent(name -> flags.add("storage", mountPvc("storage", name, "/claims/" + name)));
     BackupStorageSpec.S3 s3 = storage.s3();
     if (s3 != null) {
       flags
@@ -123,21 +123,21 @@ final class AuxiliaryPodBuilder {
           .add("s3-path-style", s3.pathStyle())
           .add("s3-sse", s3.serverSideEncryption())
           .add("s3-kms-key-id", s3.kmsKeyId());
-      secret("s3-credentials", s3.credentialsSecretName(), "");
-      secret("s3-cacert", s3.caSecretName(), SecretView.TRUSTED);
+      mountSecret("s3-credentials", s3.credentialsSecretName(), "");
+      mountSecret("s3-cacert", s3.caSecretName(), SecretView.TRUSTED);
       Optional.ofNullable(s3.serviceAccountName()).ifPresent(pod::withServiceAccountName);
     }
   }
 
   /// Reads the storage's PVC through the backup agent at this IP address, instead of mounting it.
-  void relayedStorage(BackupStorageSpec storage, String agent) {
-    storage(
+  void addRelayedStorage(BackupStorageSpec storage, String agent) {
+    addStorage(
         BackupStorageSpecBuilder.builder()
             .encryptionSecretName(storage.encryptionSecretName())
             .build());
     flags.add("storage", "/claims/" + storage.claimName()).add("agent", AuxiliaryClient.url(agent));
     if (AuxiliaryAccess.usesTls(view)) {
-      secret("request-token-from", view.names().operatorSecret(), SecretView.KEY);
+      mountSecret("request-token-from", view.names().operatorSecret(), SecretView.KEY);
     }
   }
 
@@ -157,32 +157,32 @@ final class AuxiliaryPodBuilder {
   }
 
   /// A member's node may not have room for a second request of the member's size.
-  void requestLittleCpu() {
+  void capCpuRequest() {
     Quantity request = container.buildResources().getRequests().get("cpu");
     if (request != null && request.compareTo(LITTLE_CPU) > 0) {
       container.editResources().addToRequests("cpu", LITTLE_CPU).endResources();
     }
   }
 
-  void leaveSilentNodeEarly() {
+  void shortenNodeFailureToleration() {
     for (String taint : List.of("not-ready", "unreachable")) {
       pod.addNewToleration()
           .withKey("node.kubernetes.io/" + taint)
           .withOperator("Exists")
           .withEffect("NoExecute")
-          .withTolerationSeconds(SILENT_NODE_SECONDS)
+          .withTolerationSeconds(NODE_FAILURE_TOLERATION_SECONDS)
           .endToleration();
     }
   }
 
   /// Adds the endpoints and credentials of the other cluster in a primary and standby pair.
-  void remote(StandbySpec spec) {
+  void addRemoteAccess(StandbySpec spec) {
     flags.add("remote-endpoints", String.join(",", spec.remoteEndpoints()));
-    secret("remote-credentials", spec.credentialsSecretName(), "");
+    mountSecret("remote-credentials", spec.credentialsSecretName(), "");
   }
 
   /// Adds the members' endpoint and the operator's credentials.
-  void members() {
+  void addMemberAccess() {
     ClusterNames names = view.names();
     boolean tls = AuxiliaryAccess.usesTls(view);
     flags.add(
@@ -190,7 +190,7 @@ final class AuxiliaryPodBuilder {
         "%s://%s:%d".formatted(tls ? "https" : "http", names.peerHost(), ClusterNames.CLIENT_PORT));
     if (tls) {
       flags.add("server-name", names.clientHost());
-      secret("credentials", names.operatorSecret(), "");
+      mountSecret("credentials", names.operatorSecret(), "");
       flags.add("request-token-from", StorePorts.MOUNTS + "credentials/" + SecretView.KEY);
     }
   }

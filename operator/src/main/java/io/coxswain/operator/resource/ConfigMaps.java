@@ -50,14 +50,14 @@ public final class ConfigMaps {
   }
 
   /// A patch that adopts an earlier StoreCluster's genesis ConfigMap. It omits the immutable data.
-  static ConfigMap takenGenesis(ClusterView view) {
+  static ConfigMap genesisAdoptionPatch(ClusterView view) {
     return new ConfigMapBuilder()
         .withMetadata(Ownership.metadata(view, view.names().genesisConfig()))
         .build();
   }
 
   /// Whether an object is a ConfigMap patch that changes only ownership.
-  public static boolean isTaken(HasMetadata object) {
+  public static boolean isAdoptionPatch(HasMetadata object) {
     return object instanceof ConfigMap map && (map.getData() == null || map.getData().isEmpty());
   }
 
@@ -79,17 +79,17 @@ public final class ConfigMaps {
     if (!view.bootstrapped() && !view.spec().joinsSites()) {
       // A member that should start from restored or imported data must never bootstrap an empty
       // cluster.
-      boolean withData = view.spec().bringsData() || Restores.toStartFrom(view).isPresent();
+      boolean withData = view.spec().bringsData() || Restores.awaitingActivation(view).isPresent();
       return Optional.of(members(view, genesis, withData ? "existing" : "new"));
     }
     if (view.membership().isPresent()) {
       return Optional.of(members(view, view.membersByPod().keySet(), "existing"));
     }
-    int remembered = LastKnownList.pods(view);
+    int remembered = LastKnownList.replicasNeeded(view);
     if (remembered > 0) {
-      return Optional.of(members(view, withNewcomer(view, remembered), "existing"));
+      return Optional.of(members(view, withJoiningMember(view, remembered), "existing"));
     }
-    boolean there =
+    boolean exists =
         view.objects().stream()
             .anyMatch(object ->
                 object.kind().equals("ConfigMap")
@@ -97,15 +97,15 @@ public final class ConfigMaps {
     // No members are known and there is no leader. Write the ConfigMap only if it is missing or
     // must announce a recovery. Use "existing", so that a former voter cannot bootstrap a second
     // cluster.
-    boolean told = view.status().openRecovery().isEmpty();
-    return there && told
+    boolean noOpenRecovery = view.status().openRecovery().isEmpty();
+    return exists && noOpenRecovery
         ? Optional.empty()
-        : Optional.of(members(view, podsThereAre(view), "existing"));
+        : Optional.of(members(view, statefulSetPods(view), "existing"));
   }
 
   /// All ordinals below `pods`, because the last known list may lack a member that never started.
   /// Also includes a member that may have been added just before the leader was lost.
-  private static Collection<String> withNewcomer(ClusterView view, int pods) {
+  private static Collection<String> withJoiningMember(ClusterView view, int pods) {
     Set<String> names = new TreeSet<>(view.names().pods(pods));
     Optional.ofNullable(view.status().operation())
         .filter(operation -> operation.type() == OperationStatus.Type.ADD_MEMBER)
@@ -123,7 +123,7 @@ public final class ConfigMaps {
                 INITIAL_CLUSTER_STATE, state,
                 QUORUM_SURVIVORS, survivors(view)))
         .addToData(
-            Restores.toStartFrom(view)
+            Restores.awaitingActivation(view)
                 .map(restore -> Map.of(TAKE_STAGED, restore.id()))
                 .orElse(Map.of()))
         .build();
@@ -136,7 +136,7 @@ public final class ConfigMaps {
         .collect(Collectors.joining(","));
   }
 
-  private static List<String> podsThereAre(ClusterView view) {
+  private static List<String> statefulSetPods(ClusterView view) {
     return view.names().pods(view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 }

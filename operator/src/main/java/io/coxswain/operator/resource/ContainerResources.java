@@ -27,21 +27,29 @@ final class ContainerResources {
     Optional<PodSpec.Resources> wanted = Optional.ofNullable(pod).map(PodSpec::resources);
     Optional<PodSpec.Amounts> requests = wanted.map(PodSpec.Resources::requests);
     Optional<PodSpec.Amounts> limits = wanted.map(PodSpec.Resources::limits);
-    Map<String, Quantity> most = new TreeMap<>();
-    limits.map(PodSpec.Amounts::cpu).ifPresent(cpu -> most.put("cpu", cpu));
-    most.put(
+    Map<String, Quantity> effectiveLimits = new TreeMap<>();
+    limits.map(PodSpec.Amounts::cpu).ifPresent(cpu -> effectiveLimits.put("cpu", cpu));
+    effectiveLimits.put(
         "memory",
         limits
             .map(PodSpec.Amounts::memory)
             .orElseGet(() -> atLeast(requests.map(PodSpec.Amounts::memory), MEMORY_LIMIT)));
-    limits.map(PodSpec.Amounts::ephemeralStorage).ifPresent(disk -> most.put(DISK, disk));
+    limits
+        .map(PodSpec.Amounts::ephemeralStorage)
+        .ifPresent(disk -> effectiveLimits.put(DISK, disk));
     return new ResourceRequirementsBuilder()
-        .withLimits(most)
+        .withLimits(effectiveLimits)
         .withRequests(
             Map.of(
-                "cpu", request(requests, PodSpec.Amounts::cpu, CPU_REQUEST, most.get("cpu")),
+                "cpu",
+                    request(
+                        requests, PodSpec.Amounts::cpu, CPU_REQUEST, effectiveLimits.get("cpu")),
                 "memory",
-                    request(requests, PodSpec.Amounts::memory, MEMORY_REQUEST, most.get("memory"))))
+                    request(
+                        requests,
+                        PodSpec.Amounts::memory,
+                        MEMORY_REQUEST,
+                        effectiveLimits.get("memory"))))
         .addToRequests(
             requests
                 .map(PodSpec.Amounts::ephemeralStorage)
@@ -50,18 +58,21 @@ final class ContainerResources {
         .build();
   }
 
-  private static Quantity atLeast(Optional<Quantity> requested, Quantity usual) {
-    return requested.filter(memory -> BY_AMOUNT.compare(memory, usual) > 0).orElse(usual);
+  private static Quantity atLeast(Optional<Quantity> requested, Quantity defaultAmount) {
+    return requested
+        .filter(memory -> BY_AMOUNT.compare(memory, defaultAmount) > 0)
+        .orElse(defaultAmount);
   }
 
   /// The request from the spec, or else the default capped at the limit.
   private static Quantity request(
       Optional<PodSpec.Amounts> requests,
       Function<PodSpec.Amounts, @Nullable Quantity> resource,
-      Quantity usual,
+      Quantity defaultAmount,
       @Nullable Quantity limit) {
     return requests
         .map(resource)
-        .orElseGet(() -> limit == null || BY_AMOUNT.compare(limit, usual) > 0 ? usual : limit);
+        .orElseGet(() ->
+            limit == null || BY_AMOUNT.compare(limit, defaultAmount) > 0 ? defaultAmount : limit);
   }
 }

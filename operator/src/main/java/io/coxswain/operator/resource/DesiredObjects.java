@@ -32,7 +32,7 @@ public record DesiredObjects(
     List<HasMetadata> apply, List<ObjectView> delete, List<VolumeMark> marks) {
   private static final DesiredObjects NONE = new DesiredObjects(List.of(), List.of(), List.of());
 
-  public boolean isNothing() {
+  public boolean isEmpty() {
     return apply.isEmpty() && delete.isEmpty() && marks.isEmpty();
   }
 
@@ -48,7 +48,7 @@ public record DesiredObjects(
       // The peer Service records the pruned fields, and is otherwise independent of the spec.
       return new DesiredObjects(changed(view, List.of(Services.peers(view))), List.of(), List.of());
     }
-    if (view.spec().changesStopped() || view.strangeClusterId().isPresent()) {
+    if (view.spec().changesStopped() || view.unexpectedClusterId().isPresent()) {
       return view.specProblems().isEmpty() ? retentionOnly(view) : NONE;
     }
     List<HasMetadata> wanted = new ArrayList<>();
@@ -58,19 +58,19 @@ public record DesiredObjects(
       wanted.add(ConfigMaps.genesis(view, genesis));
     }
     find(view, "ConfigMap", view.names().genesisConfig())
-        .filter(view::mayTake)
-        .ifPresent(_ -> wanted.add(ConfigMaps.takenGenesis(view)));
+        .filter(view::mayAdopt)
+        .ifPresent(_ -> wanted.add(ConfigMaps.genesisAdoptionPatch(view)));
     ConfigMaps.members(view, genesis).ifPresent(wanted::add);
     List<ObjectView> surplus = new ArrayList<>();
     if (view.specProblems().isEmpty()) {
       addFromSpec(view, settings, wanted, surplus);
     }
-    if (Sites.areSeveral(view)) {
+    if (Sites.isMultiSite(view)) {
       wanted.add(DisruptionBudgets.ofSite(view));
     } else {
       OptionalInt voters = DisruptionBudgets.voters(view, genesis);
       if (voters.isPresent()) {
-        DisruptionBudgets.protecting(view, voters.getAsInt()).ifPresent(wanted::add);
+        DisruptionBudgets.forVoters(view, voters.getAsInt()).ifPresent(wanted::add);
       }
       surplusBudget(view, voters).ifPresent(surplus::add);
     }
@@ -85,8 +85,8 @@ public record DesiredObjects(
         List.of(),
         marks(view).stream()
             .filter(mark ->
-                view.strangeClusterId().isEmpty()
-                    && mark.goesWithTheCluster() != mark.volume().goesWithTheCluster())
+                view.unexpectedClusterId().isEmpty()
+                    && mark.deletedWithCluster() != mark.volume().deletedWithCluster())
             .toList());
   }
 
@@ -109,11 +109,11 @@ public record DesiredObjects(
             AuxiliaryObjects.isSurplus(view, object)
                 || RetainedSecret.DISCARD.appliesTo(view, object))
         .forEach(surplus::add);
-    wanted.addAll(NetworkPolicies.guarding(view, settings));
+    wanted.addAll(NetworkPolicies.desired(view, settings));
     if (!view.spec().wantedNetworkPolicy().wanted()) {
       for (String name :
           List.of(view.names().networkPolicy(), view.names().helperNetworkPolicy())) {
-        ours(view, "NetworkPolicy", name).ifPresent(surplus::add);
+        findOwned(view, "NetworkPolicy", name).ifPresent(surplus::add);
       }
     }
     for (Plane plane : Plane.values()) {
@@ -121,7 +121,8 @@ public record DesiredObjects(
           .ifPresentOrElse(
               wanted::add,
               () ->
-                  ours(view, CertificateSources.CERTIFICATE_KIND, plane.issuedName(view.names()))
+                  findOwned(
+                          view, CertificateSources.CERTIFICATE_KIND, plane.issuedName(view.names()))
                       .ifPresent(surplus::add));
     }
   }
@@ -136,14 +137,14 @@ public record DesiredObjects(
     return !foreign
         && present
             .filter(found -> found.appliedHash().equals(Optional.of(Fingerprint.of(object))))
-            .filter(found -> untouched(view, found))
+            .filter(found -> isUnmodified(view, found))
             .isEmpty();
   }
 
   /// Whether an object is unmodified since the operator last applied it. The view does not show
   /// which fields changed. Reapplying restores the operator's fields, keeps those of other
   /// managers, and is a no-op if only theirs changed.
-  private static boolean untouched(ClusterView view, ObjectView object) {
+  private static boolean isUnmodified(ClusterView view, ObjectView object) {
     return object.resourceVersion().equals(view.memory().applied().get(object.key()));
   }
 
@@ -151,12 +152,12 @@ public record DesiredObjects(
     if (voters.isEmpty() || voters.getAsInt() > 1) {
       return Optional.empty();
     }
-    return ours(view, "PodDisruptionBudget", view.names().disruptionBudget());
+    return findOwned(view, "PodDisruptionBudget", view.names().disruptionBudget());
   }
 
   /// Finds an object that this StoreCluster owns or may adopt.
-  private static Optional<ObjectView> ours(ClusterView view, String kind, String name) {
-    return find(view, kind, name).filter(found -> view.owns(found) || view.mayTake(found));
+  private static Optional<ObjectView> findOwned(ClusterView view, String kind, String name) {
+    return find(view, kind, name).filter(found -> view.owns(found) || view.mayAdopt(found));
   }
 
   private static Optional<ObjectView> find(ClusterView view, String kind, String name) {
@@ -169,19 +170,19 @@ public record DesiredObjects(
     if (!view.bootstrapped()) {
       return List.of();
     }
-    boolean givingUp = view.confirmedLeader().isEmpty();
+    boolean leaderless = view.confirmedLeader().isEmpty();
     String clusterId = view.status().clusterId();
-    if (givingUp && clusterId != null && Restores.toStartFrom(view).isPresent()) {
+    if (leaderless && clusterId != null && Restores.awaitingActivation(view).isPresent()) {
       return marksAfterRestore(view, MemberId.parse(clusterId));
     }
-    return witness(view).stream()
+    return membershipSource(view).stream()
         .flatMap(report ->
             report.membership().members().stream()
-                .filter(MemberReport.Listed::started)
+                .filter(MemberReport.Listed::hasStarted)
                 .flatMap(member -> mark(view, report.clusterId(), member).stream()))
         // In a quorum recovery, leave empty PVCs unmarked, or the user would have to delete them by
         // hand.
-        .filter(mark -> !givingUp || !LostData.isVolumeEmpty(view, mark.volume().pod()))
+        .filter(mark -> !leaderless || !LostData.isVolumeEmpty(view, mark.volume().pod()))
         .toList();
   }
 
@@ -203,10 +204,10 @@ public record DesiredObjects(
 
   /// The report whose member list is used to annotate the PVCs. It is the leader's, or the
   /// survivor's from before a quorum recovery removes the other members.
-  private static Optional<MemberReport> witness(ClusterView view) {
+  private static Optional<MemberReport> membershipSource(ClusterView view) {
     return view.confirmedLeader()
         .map(LeaderView::report)
-        .or(() -> view.status().openRecovery().flatMap(view::reportBefore));
+        .or(() -> view.status().openRecovery().flatMap(view::survivorReportBefore));
   }
 
   private static Optional<VolumeMark> mark(

@@ -27,21 +27,22 @@ final class DisruptionBudgets {
     return view.membership()
         .map(list -> {
           int voting = (int) list.members().stream().filter(member -> !member.learner()).count();
-          return OptionalInt.of(voting + (MemoryUpdate.caughtUp(view).isPresent() ? 1 : 0));
+          return OptionalInt.of(voting + (MemoryUpdate.caughtUpLearner(view).isPresent() ? 1 : 0));
         })
         .orElse(OptionalInt.empty());
   }
 
   /// The PDB for this many voters. Empty for a single voter, whose drain causes an outage either
   /// way.
-  static Optional<PodDisruptionBudget> protecting(ClusterView view, int voters) {
+  static Optional<PodDisruptionBudget> forVoters(ClusterView view, int voters) {
     if (voters <= 1) {
       return Optional.empty();
     }
     // A learner about to be promoted has unknown links, so it cannot stand in for a connected
     // voter.
     int connected =
-        ConnectedQuorum.minAvailable(view) + (MemoryUpdate.caughtUp(view).isPresent() ? 1 : 0);
+        ConnectedQuorum.minAvailable(view)
+            + (MemoryUpdate.caughtUpLearner(view).isPresent() ? 1 : 0);
     return Optional.of(budget(view, Math.max(QuorumMath.quorum(voters), connected)));
   }
 

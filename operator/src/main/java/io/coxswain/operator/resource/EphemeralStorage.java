@@ -26,7 +26,7 @@ public final class EphemeralStorage {
 
   /// Annotates the Deployment with the required size, three times the quota plus the buffer, unless
   /// the spec configures scratch space or ephemeral storage.
-  static Deployment withNeed(ClusterView view, Deployment agent) {
+  static Deployment withRequiredSize(ClusterView view, Deployment agent) {
     PodTemplateSpec pod = agent.getSpec().getTemplate();
     if (!ScratchVolumes.usesWritableLayer(pod.getSpec()) || !amounts(pod).equals(Amounts.NONE)) {
       return agent;

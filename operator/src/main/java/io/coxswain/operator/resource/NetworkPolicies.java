@@ -34,7 +34,7 @@ final class NetworkPolicies {
   private NetworkPolicies() {}
 
   /// The members' policy and the helpers' policy; empty unless the spec enables them.
-  static List<NetworkPolicy> guarding(ClusterView view, PlanSettings settings) {
+  static List<NetworkPolicy> desired(ClusterView view, PlanSettings settings) {
     NetworkPolicySpec wanted = view.spec().wantedNetworkPolicy();
     if (!wanted.wanted()) {
       return List.of();
@@ -48,7 +48,7 @@ final class NetworkPolicies {
     clients.add(members);
     if (view.spec().backup() != null
         || view.spec().standby() != null
-        || Imports.isFollowing(view)) {
+        || Imports.isImporting(view)) {
       clients.add(pods(helpers).build());
     }
     settings.operatorNamespace().map(NetworkPolicies::operator).ifPresent(clients::add);

@@ -19,7 +19,7 @@ public final class Ownership {
 
   /// The formats with which the observer reads this package's objects. They are defined here
   /// because the CLI cannot load the controller.
-  public static final Observer.Words WORDS =
+  public static final Observer.Words FORMATS =
       new Observer.Words(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
 
   /// Argo CD also tracks objects by this label, and prunes those that have no owner and are not in

@@ -42,7 +42,7 @@ final class PodSettings {
 
   /// Merges the user's labels with the operator's, which take precedence.
   Map<String, String> labels(Map<String, String> own) {
-    return both(wanted.map(PodSpec::labels).orElse(Map.of()), own);
+    return merge(wanted.map(PodSpec::labels).orElse(Map.of()), own);
   }
 
   /// The merged labels for a helper pod, without those that select members. With them, the helper
@@ -50,11 +50,13 @@ final class PodSettings {
   /// members' nodes.
   Map<String, String> helperLabels(Map<String, String> own) {
     Map<String, String> users = new TreeMap<>(wanted.map(PodSpec::labels).orElse(Map.of()));
-    Stream.concat(Stream.of(members), repelled()).flatMap(PodSettings::keys).forEach(users::remove);
-    return both(users, own);
+    Stream.concat(Stream.of(members), antiAffinitySelectors())
+        .flatMap(PodSettings::keys)
+        .forEach(users::remove);
+    return merge(users, own);
   }
 
-  private Stream<LabelSelector> repelled() {
+  private Stream<LabelSelector> antiAffinitySelectors() {
     return wanted
         .map(PodSpec::affinity)
         .map(Affinity::getPodAntiAffinity)
@@ -76,16 +78,16 @@ final class PodSettings {
 
   /// Merges the user's annotations with the operator's, which take precedence.
   Map<String, String> annotations(Map<String, String> own) {
-    return both(wanted.map(PodSpec::annotations).orElse(Map.of()), own);
+    return merge(wanted.map(PodSpec::annotations).orElse(Map.of()), own);
   }
 
-  private static Map<String, String> both(Map<String, String> users, Map<String, String> own) {
+  private static Map<String, String> merge(Map<String, String> users, Map<String, String> own) {
     Map<String, String> both = new TreeMap<>(users);
     both.putAll(own);
     return both;
   }
 
-  PodSpecBuilder place(PodSpecBuilder pod) {
+  PodSpecBuilder applyScheduling(PodSpecBuilder pod) {
     return pod.withNodeSelector(wanted.map(PodSpec::nodeSelector).orElse(Map.of()))
         .withTolerations(wanted.map(PodSpec::tolerations).orElse(List.of()))
         .withAffinity(wanted.map(PodSpec::affinity).orElse(null))
@@ -97,7 +99,7 @@ final class PodSettings {
     @Nullable List<TopologySpreadConstraint> asked =
         wanted.map(PodSpec::topologySpreadConstraints).orElse(null);
     if (asked == null) {
-      return SPREAD_OVER.stream().map(this::asWellAsPossible).toList();
+      return SPREAD_OVER.stream().map(this::bestEffortSpread).toList();
     }
     return asked.stream()
         .map(one ->
@@ -107,7 +109,7 @@ final class PodSettings {
         .toList();
   }
 
-  private TopologySpreadConstraint asWellAsPossible(String topologyKey) {
+  private TopologySpreadConstraint bestEffortSpread(String topologyKey) {
     return new TopologySpreadConstraintBuilder()
         .withMaxSkew(1)
         .withTopologyKey(topologyKey)

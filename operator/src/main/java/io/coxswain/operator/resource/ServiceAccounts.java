@@ -39,13 +39,16 @@ public final class ServiceAccounts {
   public static HasMetadata merged(
       HasMetadata wanted, Function<ServiceAccount, Optional<ServiceAccount>> read) {
     return wanted instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()
-        ? read.apply(account).map(present -> keepingOthers(account, present)).orElse(account)
+        ? read.apply(account)
+            .map(present -> withExistingPullSecrets(account, present))
+            .orElse(account)
         : wanted;
   }
 
   /// Keeps the pull secrets that others have added, as OpenShift does for its registry. The list is atomic, so server-side apply would
   /// remove them. The result can be applied only while `present` is unchanged.
-  public static ServiceAccount keepingOthers(ServiceAccount wanted, ServiceAccount present) {
+  public static ServiceAccount withExistingPullSecrets(
+      ServiceAccount wanted, ServiceAccount present) {
     List<String> formerlyOwn =
         Optional.ofNullable(present.getMetadata().getAnnotations())
             .map(annotations -> annotations.get(OWN_PULL_SECRETS))

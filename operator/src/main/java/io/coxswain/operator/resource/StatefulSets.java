@@ -38,7 +38,7 @@ public final class StatefulSets {
         .withMetadata(Ownership.metadata(view, names.statefulSet()))
         .editMetadata()
         .addToAnnotations(ClusterNames.MADE_FROM_ANNOTATION, MadeFrom.fingerprint(view.spec()))
-        .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.volumes(view.spec()))
+        .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.storageFingerprint(view.spec()))
         .endMetadata()
         .withNewSpec()
         .withReplicas(replicas)
@@ -80,7 +80,7 @@ public final class StatefulSets {
     PodSpec pod = pod(view, version, ports);
     annotations.put(
         ClusterNames.CONTAINER_ANNOTATION, ContainerMark.of(pod.getContainers().getFirst()));
-    if (ports.transport().takesTls()) {
+    if (ports.transport().acceptsTls()) {
       annotations.put(ClusterNames.TRANSPORT_ANNOTATION, ports.transport().name());
     }
     if (!restartedAt.isEmpty()) {
@@ -107,7 +107,7 @@ public final class StatefulSets {
   /// autoscaler refuse to evict a pod with one.
   static PodSpecBuilder basePod(ClusterView view) {
     return PodSettings.of(view)
-        .place(new PodSpecBuilder())
+        .applyScheduling(new PodSpecBuilder())
         .withServiceAccountName(view.names().serviceAccount())
         .withAutomountServiceAccountToken(false)
         .withEnableServiceLinks(false)
@@ -143,7 +143,7 @@ public final class StatefulSets {
         .withNewMetadata()
         .withName(view.names().volumeClaimTemplate())
         .withLabels(Ownership.retainedLabels(view))
-        .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.volumes(view.spec()))
+        .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.storageFingerprint(view.spec()))
         .endMetadata()
         .withNewSpec()
         .withAccessModes("ReadWriteOnce")

@@ -41,11 +41,11 @@ final class StoreContainer {
   /// The probe cannot follow the tuned timeouts, because a template change restarts the pods. Nor
   /// does it have to: a read that outlasts one probe serves the next, so a member stays ready while
   /// its reads take less than twice this timeout.
-  private static final int READY_SECONDS_MAX = 8;
+  private static final int READINESS_TIMEOUT_SECONDS = 8;
 
   private static final int READY_FAILURES = 2;
 
-  private static final int ALIVE_SECONDS_MAX = 5;
+  private static final int LIVENESS_TIMEOUT_SECONDS = 5;
 
   /// Time for kube-proxy and load balancers to drop a terminating pod while it still serves.
   private static final long PRE_STOP_SECONDS = 5;
@@ -59,9 +59,9 @@ final class StoreContainer {
         .withEnv(environment(view))
         .withPorts(ports.ports())
         .withLifecycle(view.platform().hasSleepHook() ? pauseBeforeStop() : null)
-        .withStartupProbe(probe(ports, ALIVE, 1, ALIVE_SECONDS_MAX, 300))
-        .withLivenessProbe(probe(ports, ALIVE, 10, ALIVE_SECONDS_MAX, 6))
-        .withReadinessProbe(probe(ports, READY, 2, READY_SECONDS_MAX, READY_FAILURES))
+        .withStartupProbe(probe(ports, ALIVE, 1, LIVENESS_TIMEOUT_SECONDS, 300))
+        .withLivenessProbe(probe(ports, ALIVE, 10, LIVENESS_TIMEOUT_SECONDS, 6))
+        .withReadinessProbe(probe(ports, READY, 2, READINESS_TIMEOUT_SECONDS, READY_FAILURES))
         .addNewVolumeMount()
         .withName(view.names().volumeClaimTemplate())
         .withMountPath(MOUNT)
@@ -155,14 +155,14 @@ final class StoreContainer {
   }
 
   private static Probe probe(
-      StorePorts ports, String path, int periodSeconds, int secondsMax, int failures) {
+      StorePorts ports, String path, int periodSeconds, int timeoutSeconds, int failures) {
     return new ProbeBuilder()
         .withNewHttpGet()
         .withPath(path)
-        .withPort(new IntOrString(ports.probed()))
+        .withPort(new IntOrString(ports.probePort()))
         .endHttpGet()
         .withPeriodSeconds(periodSeconds)
-        .withTimeoutSeconds(secondsMax)
+        .withTimeoutSeconds(timeoutSeconds)
         .withFailureThreshold(failures)
         .build();
   }

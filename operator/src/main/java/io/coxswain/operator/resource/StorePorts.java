@@ -34,9 +34,9 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
   /// The listen, advertise and TLS flags, which are the same as etcd's.
   List<String> arguments(String host) {
     List<String> arguments = new ArrayList<>();
-    arguments.add("--listen-peer-urls=" + listen(ClusterNames.PEER_PORT));
-    arguments.add("--listen-client-urls=" + listen(ClusterNames.CLIENT_PORT));
-    if (!transport.takesTls()) {
+    arguments.add("--listen-peer-urls=" + listenUrls(ClusterNames.PEER_PORT));
+    arguments.add("--listen-client-urls=" + listenUrls(ClusterNames.CLIENT_PORT));
+    if (!transport.acceptsTls()) {
       // With TLS the peer URL may be http or https, so the member takes it from the member list.
       arguments.add("--initial-advertise-peer-urls=http://" + host + ":" + ClusterNames.PEER_PORT);
     }
@@ -45,8 +45,8 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     arguments.add(
         "--advertise-client-urls=%s://%s:%d"
             .formatted(
-                transport.takesPlaintext() ? "http" : "https", host, ClusterNames.CLIENT_PORT));
-    if (transport.takesTls()) {
+                transport.acceptsPlaintext() ? "http" : "https", host, ClusterNames.CLIENT_PORT));
+    if (transport.acceptsTls()) {
       arguments.addAll(certificates("", SERVER));
       arguments.addAll(certificates("peer-", PEER));
       // Other certificates from the same CA must not be accepted as peers.
@@ -57,12 +57,12 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     return arguments;
   }
 
-  private String listen(int port) {
+  private String listenUrls(int port) {
     List<String> urls = new ArrayList<>();
-    if (transport.takesPlaintext()) {
+    if (transport.acceptsPlaintext()) {
       urls.add("http://0.0.0.0:" + port);
     }
-    if (transport.takesTls()) {
+    if (transport.acceptsTls()) {
       urls.add("https://0.0.0.0:" + port);
     }
     return String.join(",", urls);
@@ -82,7 +82,7 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
         new ArrayList<>(
             List.of(
                 port("client", ClusterNames.CLIENT_PORT), port("peer", ClusterNames.PEER_PORT)));
-    if (transport.takesTls()) {
+    if (transport.acceptsTls()) {
       ports.add(port("metrics", ClusterNames.METRICS_PORT));
     }
     return ports;
@@ -93,8 +93,8 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
   }
 
   /// The name of the port that serves probes without a client certificate.
-  String probed() {
-    return transport.takesTls() ? "metrics" : "client";
+  String probePort() {
+    return transport.acceptsTls() ? "metrics" : "client";
   }
 
   /// The certificate mounts. The kubelet updates the files on renewal, and the member reloads them.
@@ -123,6 +123,6 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
   }
 
   private Stream<String> mounted() {
-    return transport.takesTls() ? Stream.of(SERVER, PEER) : Stream.empty();
+    return transport.acceptsTls() ? Stream.of(SERVER, PEER) : Stream.empty();
   }
 }

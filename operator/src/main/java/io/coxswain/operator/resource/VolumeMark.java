@@ -11,16 +11,16 @@ import java.util.TreeMap;
 /// The desired metadata of a PVC, which records whose data it holds.
 ///
 /// @param transport what the member's ports accept; empty if unknown
-/// @param goesWithTheCluster whether the PVC is deleted with its StoreCluster
+/// @param deletedWithCluster whether the PVC is deleted with its StoreCluster
 public record VolumeMark(
     VolumeView volume,
     MemberId memberId,
     MemberId clusterId,
     Optional<Transport> transport,
-    boolean goesWithTheCluster) {
+    boolean deletedWithCluster) {
   /// Whether the PVC already has this metadata.
   boolean isWritten() {
-    return volume.goesWithTheCluster() == goesWithTheCluster
+    return volume.deletedWithCluster() == deletedWithCluster
         && volume.transport().equals(transport)
         && volume.memberId().equals(Optional.of(memberId.toString()))
         && volume.clusterId().equals(Optional.of(clusterId.toString()));

@@ -31,15 +31,16 @@ public final class DefinitionCheck {
   /// the schema cannot be fetched.
   public static List<String> unknownFields(KubernetesClient client) {
     List<String> unknown = new ArrayList<>();
-    published(client).ifPresent(schema -> compare("", SchemaCheck.CLUSTER, schema, unknown));
+    fetchSchema(client)
+        .ifPresent(schema -> collectUnknownFields("", SchemaCheck.CLUSTER, schema, unknown));
     return unknown;
   }
 
-  private static Optional<JsonNode> published(KubernetesClient client) {
+  private static Optional<JsonNode> fetchSchema(KubernetesClient client) {
     String text;
     try {
       text = client.raw(SCHEMAS);
-    } catch (KubernetesClientException untold) {
+    } catch (KubernetesClientException unavailable) {
       return Optional.empty();
     }
     return Optional.ofNullable(text)
@@ -52,22 +53,23 @@ public final class DefinitionCheck {
                 .findFirst());
   }
 
-  private static void compare(
-      String path, JSONSchemaProps ours, JsonNode theirs, List<String> unknown) {
-    if (theirs.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
+  private static void collectUnknownFields(
+      String path, JSONSchemaProps expected, JsonNode installed, List<String> unknown) {
+    if (installed.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
       return;
     }
-    if (ours.getItems() != null) {
-      compare(path, ours.getItems().getSchema(), theirs.path("items"), unknown);
+    if (expected.getItems() != null) {
+      collectUnknownFields(path, expected.getItems().getSchema(), installed.path("items"), unknown);
     }
-    ours.getProperties()
+    expected
+        .getProperties()
         .forEach((name, field) -> {
-          JsonNode known = theirs.path("properties").path(name);
+          JsonNode known = installed.path("properties").path(name);
           String at = path.isEmpty() ? name : path + "." + name;
           if (known.isMissingNode()) {
             unknown.add(at);
           } else {
-            compare(at, field, known, unknown);
+            collectUnknownFields(at, field, known, unknown);
           }
         });
   }

@@ -17,14 +17,14 @@ final class PatternRules {
   private PatternRules() {}
 
   /// The message of the first such rule that the value breaks.
-  static Optional<String> broken(JSONSchemaProps schema, JsonNode value) {
+  static Optional<String> firstViolation(JSONSchemaProps schema, JsonNode value) {
     return schema.getXKubernetesValidations().stream()
-        .filter(rule -> isBroken(rule, value))
+        .filter(rule -> isViolated(rule, value))
         .map(ValidationRule::getMessage)
         .findFirst();
   }
 
-  private static boolean isBroken(ValidationRule rule, JsonNode value) {
+  private static boolean isViolated(ValidationRule rule, JsonNode value) {
     Matcher parts = RULE.matcher(rule.getRule());
     return parts.matches()
         && (value.isArray() ? value.valueStream() : Stream.of(value))

@@ -26,7 +26,7 @@ public final class PruningCheck {
   public static SpecFields compare(
       SpecFields recorded, UntypedStoreCluster cluster, Supplier<List<String>> unknownFields) {
     long generation = Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L);
-    JsonNode spec = StoreClusterReader.object(cluster.getSpec());
+    JsonNode spec = StoreClusterReader.copyObject(cluster.getSpec());
     Set<String> used = new TreeSet<>();
     collectUsed("spec", SPEC, spec, used);
     Supplier<List<String>> unknown = Suppliers.memoize(unknownFields::get);

@@ -16,7 +16,7 @@ final class RequestMemoryRule {
 
   private RequestMemoryRule() {}
 
-  static Optional<String> broken(StoreClusterSpec spec) {
+  static Optional<String> violation(StoreClusterSpec spec) {
     return Optional.ofNullable(spec.store())
         .map(StoreSpec::maxRequestBytes)
         .map(bytes -> bytes * MEMORY_PER_REQUEST_BYTE)

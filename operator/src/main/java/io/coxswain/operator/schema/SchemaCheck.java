@@ -39,7 +39,7 @@ final class SchemaCheck {
   /// @return one message per violation, with the field, its value and what was expected
   static List<String> prune(JSONSchemaProps root, String part, ObjectNode json) {
     SchemaCheck check = new SchemaCheck();
-    check.object(part, Objects.requireNonNull(root.getProperties().get(part), part), json);
+    check.pruneObject(part, Objects.requireNonNull(root.getProperties().get(part), part), json);
     return check.violations;
   }
 
@@ -60,14 +60,14 @@ final class SchemaCheck {
     }
   }
 
-  private void object(String path, JSONSchemaProps schema, ObjectNode json) {
+  private void pruneObject(String path, JSONSchemaProps schema, ObjectNode json) {
     // The API server drops a null as if the field weren't there.
     json.properties().removeIf(field -> field.getValue().isNull());
     schema
         .getProperties()
         .forEach((name, child) -> {
           JsonNode value = json.get(name);
-          if (value != null && !holds(path + "." + name, child, value)) {
+          if (value != null && !validateAndPrune(path + "." + name, child, value)) {
             json.remove(name);
           }
         });
@@ -78,22 +78,23 @@ final class SchemaCheck {
         .forEach(name -> violations.add(name + " is missing"));
   }
 
-  private boolean holds(String path, JSONSchemaProps schema, JsonNode value) {
-    Optional<String> wrong = wrong(schema, value);
+  private boolean validateAndPrune(String path, JSONSchemaProps schema, JsonNode value) {
+    Optional<String> wrong = checkValue(schema, value);
     if (wrong.isPresent()) {
-      violations.add("%s is %s, but must be %s".formatted(path, shown(value), wrong.get()));
+      violations.add("%s is %s, but must be %s".formatted(path, abbreviate(value), wrong.get()));
       return false;
     }
-    Optional<String> broken = PatternRules.broken(schema, value);
+    Optional<String> broken = PatternRules.firstViolation(schema, value);
     if (broken.isPresent()) {
-      violations.add("%s is %s: %s".formatted(path, shown(value), broken.get()));
+      violations.add("%s is %s: %s".formatted(path, abbreviate(value), broken.get()));
       return false;
     }
     if (value instanceof ObjectNode object) {
-      object(path, schema, object);
+      pruneObject(path, schema, object);
     } else if (value instanceof ArrayNode list) {
       for (int i = list.size() - 1; i >= 0; i--) {
-        if (!holds("%s[%d]".formatted(path, i), schema.getItems().getSchema(), list.get(i))) {
+        if (!validateAndPrune(
+            "%s[%d]".formatted(path, i), schema.getItems().getSchema(), list.get(i))) {
           list.remove(i);
         }
       }
@@ -102,45 +103,46 @@ final class SchemaCheck {
   }
 
   /// Describes what the value must be, or returns empty if it is valid.
-  private static Optional<String> wrong(JSONSchemaProps schema, JsonNode value) {
+  private static Optional<String> checkValue(JSONSchemaProps schema, JsonNode value) {
     if (Boolean.TRUE.equals(schema.getXKubernetesIntOrString())) {
       // Every int-or-string field in Coxswain's CRDs is a quantity.
-      return unless(
+      return errorUnless(
           value.isNumber() || Quantities.amount(value.asText("")).isPresent(),
           "a quantity such as 500m, 2 or 1.5Gi, or be omitted");
     }
     return switch (schema.getType()) {
-      case "object" -> unless(value.isObject(), "an object");
-      case "boolean" -> unless(value.isBoolean(), "true or false");
-      case "integer" -> number(schema, value);
-      case "array" -> value.isArray() ? length(schema, value.size()) : Optional.of("a list");
-      case "string" -> value.isTextual() ? text(schema, value.asText()) : Optional.of("a string");
+      case "object" -> errorUnless(value.isObject(), "an object");
+      case "boolean" -> errorUnless(value.isBoolean(), "true or false");
+      case "integer" -> checkNumber(schema, value);
+      case "array" -> value.isArray() ? checkLength(schema, value.size()) : Optional.of("a list");
+      case "string" ->
+          value.isTextual() ? checkString(schema, value.asText()) : Optional.of("a string");
       default -> Optional.empty();
     };
   }
 
-  private static Optional<String> length(JSONSchemaProps schema, int items) {
+  private static Optional<String> checkLength(JSONSchemaProps schema, int items) {
     return schema.getMinItems() != null && items < schema.getMinItems()
         ? Optional.of("a longer list")
-        : unless(within(items, schema.getMaxItems()), "a shorter list");
+        : errorUnless(within(items, schema.getMaxItems()), "a shorter list");
   }
 
-  private static Optional<String> number(JSONSchemaProps schema, JsonNode value) {
+  private static Optional<String> checkNumber(JSONSchemaProps schema, JsonNode value) {
     if (!value.isIntegralNumber() || !value.canConvertToLong()) {
       return Optional.of("a whole number");
     }
     double min = schema.getMinimum() == null ? Long.MIN_VALUE : schema.getMinimum();
     double max = schema.getMaximum() == null ? Long.MAX_VALUE : schema.getMaximum();
-    return unless(
+    return errorUnless(
         value.asLong() >= min && value.asLong() <= max, "from %.0f to %.0f".formatted(min, max));
   }
 
-  private static Optional<String> text(JSONSchemaProps schema, String value) {
-    List<JsonNode> words = Optional.ofNullable(schema.getEnum()).orElse(List.of());
-    if (!words.isEmpty()) {
-      return unless(
-          words.stream().anyMatch(word -> word.asText().equals(value)),
-          "one of " + String.join(", ", words.stream().map(JsonNode::asText).toList()));
+  private static Optional<String> checkString(JSONSchemaProps schema, String value) {
+    List<JsonNode> allowed = Optional.ofNullable(schema.getEnum()).orElse(List.of());
+    if (!allowed.isEmpty()) {
+      return errorUnless(
+          allowed.stream().anyMatch(option -> option.asText().equals(value)),
+          "one of " + String.join(", ", allowed.stream().map(JsonNode::asText).toList()));
     }
     if (!within(value.length(), schema.getMaxLength())) {
       return Optional.of("at most %d characters long".formatted(schema.getMaxLength()));
@@ -149,18 +151,18 @@ final class SchemaCheck {
       return Optional.of("at least %d characters long".formatted(schema.getMinLength()));
     }
     String pattern = schema.getPattern();
-    return unless(pattern == null || value.matches(pattern), "of the form " + pattern);
+    return errorUnless(pattern == null || value.matches(pattern), "of the form " + pattern);
   }
 
   private static boolean within(long size, @Nullable Long max) {
     return max == null || size <= max;
   }
 
-  private static Optional<String> unless(boolean right, String expected) {
-    return right ? Optional.empty() : Optional.of(expected);
+  private static Optional<String> errorUnless(boolean valid, String expected) {
+    return valid ? Optional.empty() : Optional.of(expected);
   }
 
-  private static String shown(JsonNode value) {
+  private static String abbreviate(JsonNode value) {
     String text = value.toString();
     return text.length() <= SHOWN_CHARACTERS_MAX
         ? text

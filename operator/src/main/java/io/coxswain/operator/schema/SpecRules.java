@@ -24,41 +24,43 @@ final class SpecRules {
   private SpecRules() {}
 
   /// One message per violated rule.
-  static List<String> broken(StoreClusterSpec spec) {
-    List<String> broken = new ArrayList<>();
+  static List<String> violations(StoreClusterSpec spec) {
+    List<String> violations = new ArrayList<>();
     if (spec.wantedReplicas() % 2 == 0 && !spec.hibernates() && spec.site() == null) {
-      broken.add(Messages.REPLICAS_ODD);
+      violations.add(Messages.REPLICAS_ODD);
     }
-    Optional.ofNullable(spec.site()).flatMap(site -> site(spec, site)).ifPresent(broken::add);
-    timing(spec.wantedTiming()).ifPresent(broken::add);
-    if (!positive(spec.storage().size())) {
-      broken.add(Messages.STORAGE_SIZE);
+    Optional.ofNullable(spec.site())
+        .flatMap(site -> checkSite(spec, site))
+        .ifPresent(violations::add);
+    checkTiming(spec.wantedTiming()).ifPresent(violations::add);
+    if (!isPositive(spec.storage().size())) {
+      violations.add(Messages.STORAGE_SIZE);
     }
-    if (spec.store() != null && spec.store().quota() != null && !positive(spec.store().quota())) {
-      broken.add(Messages.QUOTA);
+    if (spec.store() != null && spec.store().quota() != null && !isPositive(spec.store().quota())) {
+      violations.add(Messages.QUOTA);
     }
     Optional<PodSpec.Resources> resources = Optional.ofNullable(spec.pod()).map(PodSpec::resources);
-    if (resources.filter(SpecRules::above).isPresent()) {
-      broken.add(Messages.REQUEST_ABOVE_LIMIT);
+    if (resources.filter(SpecRules::exceedsLimit).isPresent()) {
+      violations.add(Messages.REQUEST_ABOVE_LIMIT);
     }
     Optional<Quantity> memory =
         resources.map(PodSpec.Resources::limits).map(PodSpec.Amounts::memory);
-    if (memory.filter(limit -> above(MEMORY_LIMIT_MIN, limit)).isPresent()) {
-      broken.add(Messages.MEMORY_LIMIT_TOO_LOW);
+    if (memory.filter(limit -> exceedsLimit(MEMORY_LIMIT_MIN, limit)).isPresent()) {
+      violations.add(Messages.MEMORY_LIMIT_TOO_LOW);
     }
-    RequestMemoryRule.broken(spec).ifPresent(broken::add);
+    RequestMemoryRule.violation(spec).ifPresent(violations::add);
     if (variables(spec).anyMatch(SpecRules::isReserved)) {
-      broken.add(Messages.RESERVED_VARIABLE);
+      violations.add(Messages.RESERVED_VARIABLE);
     }
     if (Stream.of(Plane.values())
         .flatMap(plane -> plane.source(spec).stream())
         .anyMatch(source -> (source.issuerRef() == null) == (source.secretName() == null))) {
-      broken.add(Messages.CERTIFICATE_SOURCE);
+      violations.add(Messages.CERTIFICATE_SOURCE);
     }
-    return broken;
+    return violations;
   }
 
-  private static Optional<String> site(StoreClusterSpec spec, SiteSpec site) {
+  private static Optional<String> checkSite(StoreClusterSpec spec, SiteSpec site) {
     if (spec.tls() == null || spec.tls().plaintextAllowed()) {
       return Optional.of(Messages.SITE_NEEDS_TLS);
     }
@@ -76,38 +78,39 @@ final class SpecRules {
     return variable.name().matches("POD_NAME|ETCD_(?!LOG_LEVEL$|METRICS$)(?s:.*)");
   }
 
-  private static Optional<String> timing(TimingSpec timing) {
+  private static Optional<String> checkTiming(TimingSpec timing) {
     if (timing.wantedMode() == TimingSpec.Mode.FIXED
         && (timing.heartbeatMillis() == null || timing.electionMillis() == null)) {
       return Optional.of(Messages.FIXED_NEEDS_BOTH);
     }
-    if (tooClose(timing.heartbeatMillis(), timing.electionMillis())) {
+    if (isElectionTimeoutTooShort(timing.heartbeatMillis(), timing.electionMillis())) {
       return Optional.of(Messages.ELECTION_PROPORTION);
     }
-    return tooClose(timing.minHeartbeatMillis(), timing.maxElectionMillis())
+    return isElectionTimeoutTooShort(timing.minHeartbeatMillis(), timing.maxElectionMillis())
         ? Optional.of(Messages.BOUNDS_PROPORTION)
         : Optional.empty();
   }
 
-  private static boolean tooClose(@Nullable Integer heartbeat, @Nullable Integer election) {
+  private static boolean isElectionTimeoutTooShort(
+      @Nullable Integer heartbeat, @Nullable Integer election) {
     return heartbeat != null && election != null && election < 5 * heartbeat;
   }
 
-  private static boolean positive(String quantity) {
+  private static boolean isPositive(String quantity) {
     return Quantities.amount(quantity).filter(amount -> amount.signum() > 0).isPresent();
   }
 
-  private static boolean above(PodSpec.Resources resources) {
+  private static boolean exceedsLimit(PodSpec.Resources resources) {
     PodSpec.Amounts requests = resources.requests();
     PodSpec.Amounts limits = resources.limits();
     return requests != null
         && limits != null
-        && (above(requests.cpu(), limits.cpu())
-            || above(requests.memory(), limits.memory())
-            || above(requests.ephemeralStorage(), limits.ephemeralStorage()));
+        && (exceedsLimit(requests.cpu(), limits.cpu())
+            || exceedsLimit(requests.memory(), limits.memory())
+            || exceedsLimit(requests.ephemeralStorage(), limits.ephemeralStorage()));
   }
 
-  private static boolean above(@Nullable Quantity request, @Nullable Quantity limit) {
+  private static boolean exceedsLimit(@Nullable Quantity request, @Nullable Quantity limit) {
     return amount(request)
         .filter(asked -> amount(limit).filter(most -> asked.compareTo(most) > 0).isPresent())
         .isPresent();

@@ -44,14 +44,16 @@ final class StatusCheck {
   static List<String> prune(ClusterNames names, ObjectNode status) {
     StatusCheck check = new StatusCheck();
     check.dropped.addAll(SchemaCheck.prune(SchemaCheck.CLUSTER, "status", status));
-    check.complete("status", StoreClusterStatus.class, status);
-    Predicate<JsonNode> ours = pod -> names.ordinal(pod.asText()).isPresent();
-    check.keep(status, "clusterId", id -> CLUSTER_ID.matcher(id.asText()).matches());
+    check.pruneRecord("status", StoreClusterStatus.class, status);
+    Predicate<JsonNode> isMemberPod = pod -> names.ordinal(pod.asText()).isPresent();
+    check.retainIf(status, "clusterId", id -> CLUSTER_ID.matcher(id.asText()).matches());
     // Keep all initial members or none, because a partial list would bootstrap a different cluster.
-    check.keep(status, "genesis", pods -> !pods.isEmpty() && pods.valueStream().allMatch(ours));
-    check.keep(status, "operation", operation -> ours.test(operation.path("member")));
+    check.retainIf(
+        status, "genesis", pods -> !pods.isEmpty() && pods.valueStream().allMatch(isMemberPod));
+    check.retainIf(status, "operation", operation -> isMemberPod.test(operation.path("member")));
     if (status.get("members") instanceof ArrayNode members) {
-      check.keepEach("status.members", members, member -> ours.test(member.path("name")));
+      check.retainItemsIf(
+          "status.members", members, member -> isMemberPod.test(member.path("name")));
     }
     return List.copyOf(check.dropped);
   }
@@ -59,20 +61,20 @@ final class StatusCheck {
   /// Prunes a StoreBackup's status, without reporting what was removed.
   static void pruneBackup(ObjectNode status) {
     var _ = SchemaCheck.prune(SchemaCheck.BACKUP, "status", status);
-    var _ = new StatusCheck().complete("status", StoreBackupStatus.class, status);
+    var _ = new StatusCheck().pruneRecord("status", StoreBackupStatus.class, status);
   }
 
-  private void keep(ObjectNode json, String name, Predicate<JsonNode> sound) {
+  private void retainIf(ObjectNode json, String name, Predicate<JsonNode> isValid) {
     JsonNode value = json.get(name);
-    if (value != null && !sound.test(value)) {
+    if (value != null && !isValid.test(value)) {
       json.remove(name);
       dropped.add("status.%s is invalid".formatted(name));
     }
   }
 
-  private void keepEach(String path, ArrayNode list, Predicate<JsonNode> sound) {
+  private void retainItemsIf(String path, ArrayNode list, Predicate<JsonNode> isValid) {
     for (int i = list.size() - 1; i >= 0; i--) {
-      if (!sound.test(list.get(i))) {
+      if (!isValid.test(list.get(i))) {
         list.remove(i);
         dropped.add("%s[%d] is invalid".formatted(path, i));
       }
@@ -81,12 +83,12 @@ final class StatusCheck {
 
   /// Removes an object's invalid fields, and returns whether all required components of its record
   /// remain.
-  private boolean complete(String path, Class<?> type, ObjectNode json) {
+  private boolean pruneRecord(String path, Class<?> type, ObjectNode json) {
     boolean complete = true;
     for (RecordComponent component : type.getRecordComponents()) {
       String name = component.getName();
       JsonNode value = json.get(name);
-      if (value != null && !sound(path + "." + name, component, value)) {
+      if (value != null && !validateAndPrune(path + "." + name, component, value)) {
         json.remove(name);
         dropped.add("%s.%s is incomplete or invalid".formatted(path, name));
       }
@@ -98,19 +100,19 @@ final class StatusCheck {
     return complete;
   }
 
-  private boolean sound(String path, RecordComponent component, JsonNode value) {
+  private boolean validateAndPrune(String path, RecordComponent component, JsonNode value) {
     Class<?> type = component.getType();
     if (value instanceof ObjectNode object) {
       // An object that is not a record is a map, which the schema check has covered.
-      return !type.isRecord() || complete(path, type, object);
+      return !type.isRecord() || pruneRecord(path, type, object);
     }
     if (value instanceof ArrayNode list) {
-      Class<?> element = element(component);
+      Class<?> element = elementType(component);
       if (element.isRecord()) {
-        keepEach(
+        retainItemsIf(
             path,
             list,
-            item -> item instanceof ObjectNode object && complete(path, element, object));
+            item -> item instanceof ObjectNode object && pruneRecord(path, element, object));
       }
       return true;
     }
@@ -119,7 +121,7 @@ final class StatusCheck {
         && (!TIMES.contains(component.getName()) || isTime(value.asText()));
   }
 
-  private static Class<?> element(RecordComponent list) {
+  private static Class<?> elementType(RecordComponent list) {
     return list.getGenericType() instanceof ParameterizedType generic
             && generic.getActualTypeArguments()[0] instanceof Class<?> element
         ? element

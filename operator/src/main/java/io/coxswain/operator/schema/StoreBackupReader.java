@@ -13,12 +13,12 @@ public final class StoreBackupReader {
 
   public static BackupView view(UntypedStoreBackup backup) {
     ObjectMeta metadata = backup.getMetadata();
-    ObjectNode status = StoreClusterReader.object(backup.getStatus());
+    ObjectNode status = StoreClusterReader.copyObject(backup.getStatus());
     StatusCheck.pruneBackup(status);
     return new BackupView(
         new ClusterNames(
             metadata.getNamespace(),
-            StoreClusterReader.object(backup.getSpec()).path("cluster").asText()),
+            StoreClusterReader.copyObject(backup.getSpec()).path("cluster").asText()),
         metadata.getName(),
         metadata.getUid(),
         metadata.getResourceVersion(),

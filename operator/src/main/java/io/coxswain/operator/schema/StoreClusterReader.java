@@ -22,7 +22,7 @@ public final class StoreClusterReader {
   static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
   private static final StorageSpec NO_STORAGE = StorageSpecBuilder.builder().size("0").build();
-  private static final StoreClusterSpec NOTHING_WANTED =
+  private static final StoreClusterSpec EMPTY_SPEC =
       StoreClusterSpecBuilder.builder().storage(NO_STORAGE).build();
 
   private StoreClusterReader() {}
@@ -34,7 +34,7 @@ public final class StoreClusterReader {
   public record Reading(StoreClusterSpec spec, List<String> problems) {}
 
   public static Reading spec(@Nullable JsonNode raw) {
-    ObjectNode json = object(raw);
+    ObjectNode json = copyObject(raw);
     List<String> problems = new ArrayList<>(SchemaCheck.prune(SchemaCheck.CLUSTER, "spec", json));
     JsonNode site = json.path("site");
     if (!site.has("name")
@@ -44,14 +44,14 @@ public final class StoreClusterReader {
       // while the spec is invalid.
       json.remove("site");
     }
-    StoreClusterSpec spec = NOTHING_WANTED;
+    StoreClusterSpec spec = EMPTY_SPEC;
     try {
       spec = withStorage(JSON.treeToValue(json, StoreClusterSpec.class));
     } catch (JsonProcessingException | IllegalArgumentException untyped) {
       problems.add("cannot parse the spec: " + untyped.getMessage());
     }
     if (problems.isEmpty()) {
-      problems.addAll(SpecRules.broken(spec));
+      problems.addAll(SpecRules.violations(spec));
     }
     return new Reading(spec, List.copyOf(problems));
   }
@@ -66,7 +66,7 @@ public final class StoreClusterReader {
   /// cluster. If anything is dropped, `observedGeneration` is cleared so that the status is
   /// rewritten.
   public static StatusReading status(ClusterNames names, @Nullable JsonNode raw) {
-    ObjectNode json = object(raw);
+    ObjectNode json = copyObject(raw);
     List<String> dropped = StatusCheck.prune(names, json);
     if (!dropped.isEmpty()) {
       json.remove("observedGeneration");
@@ -81,7 +81,7 @@ public final class StoreClusterReader {
   }
 
   /// Copies a spec or a status. Returns an empty object if it is absent or not an object.
-  static ObjectNode object(@Nullable JsonNode raw) {
+  static ObjectNode copyObject(@Nullable JsonNode raw) {
     return raw instanceof ObjectNode object
         ? object.deepCopy()
         : JsonNodeFactory.instance.objectNode();

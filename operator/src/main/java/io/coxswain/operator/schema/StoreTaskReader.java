@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts an unvalidated StoreTask to its view. Never fails: invalid fields are listed as the task's problems.
 public final class StoreTaskReader {
 
-  private static final StoreTaskSpec NOTHING_WANTED =
+  private static final StoreTaskSpec EMPTY_SPEC =
       StoreTaskSpecBuilder.builder().cluster("").build();
 
   private StoreTaskReader() {}
@@ -48,7 +48,7 @@ public final class StoreTaskReader {
   }
 
   private static StoreTaskSpec spec(@Nullable JsonNode raw, List<String> problems) {
-    ObjectNode json = StoreClusterReader.object(raw);
+    ObjectNode json = StoreClusterReader.copyObject(raw);
     problems.addAll(SchemaCheck.prune(SchemaCheck.TASK, "spec", json));
     try {
       StoreTaskSpec spec = StoreClusterReader.JSON.treeToValue(json, StoreTaskSpec.class);
@@ -58,12 +58,12 @@ public final class StoreTaskReader {
       return spec;
     } catch (JsonProcessingException | IllegalArgumentException untyped) {
       problems.add("cannot parse the spec: " + untyped.getMessage());
-      return NOTHING_WANTED;
+      return EMPTY_SPEC;
     }
   }
 
   private static StoreTaskStatus status(@Nullable JsonNode raw, List<String> problems) {
-    ObjectNode json = StoreClusterReader.object(raw);
+    ObjectNode json = StoreClusterReader.copyObject(raw);
     problems.addAll(SchemaCheck.prune(SchemaCheck.TASK, "status", json));
     try {
       StoreTaskStatus status = StoreClusterReader.JSON.treeToValue(json, StoreTaskStatus.class);

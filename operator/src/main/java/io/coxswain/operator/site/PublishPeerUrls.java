@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 /// respond at the new one.
 public final class PublishPeerUrls implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     if (view.site().isEmpty() || view.membership().filter(list -> !list.changing()).isEmpty()) {
       return Optional.empty();
     }
     // Unhealthy members go first, because the new URL may fix them.
     return outdated(view)
-        .filter(member -> isProven(view, member))
+        .filter(member -> isUrlVerified(view, member))
         .min(Comparator.comparing(member -> situation.isHealthy(member.getValue())))
         .map(member -> change(situation, member.getKey(), member.getValue()))
         .or(() -> pending(view).map(RegisterSite::hold));
@@ -38,63 +38,64 @@ public final class PublishPeerUrls implements Rule {
     return outdated(view)
         .findFirst()
         .map(member -> {
-          String url = SiteUrls.wanted(view, member.getKey());
-          Answer<MemberReport> answer = view.sites().at(url);
-          return isProven(view, member)
-              ? changing(member.getKey(), url)
+          String url = SiteUrls.desiredUrl(view, member.getKey());
+          Answer<MemberReport> answer = view.sites().responseAt(url);
+          return isUrlVerified(view, member)
+              ? changeMessage(member.getKey(), url)
               : "%s keeps its peer URL until it responds at %s (%s); route that URL to port 2380 of its pod, or correct spec.site.peerURL"
                   .formatted(
                       member.getKey(),
                       url,
                       answer
-                          .answer()
+                          .response()
                           .map(other -> other.name() + " responds there")
-                          .orElseGet(answer::silence));
+                          .orElseGet(answer::failureReason));
         });
   }
 
   private static Stream<Map.Entry<String, MemberReport.Listed>> outdated(ClusterView view) {
     return view.membersByPod().entrySet().stream()
         .filter(member ->
-            !member.getValue().peerUrls().contains(SiteUrls.wanted(view, member.getKey())));
+            !member.getValue().peerUrls().contains(SiteUrls.desiredUrl(view, member.getKey())));
   }
 
   /// Whether the member responds at its new URL. An unstarted learner is exempt: it cannot respond,
   /// and the change cannot harm it.
-  private static boolean isProven(ClusterView view, Map.Entry<String, MemberReport.Listed> member) {
+  private static boolean isUrlVerified(
+      ClusterView view, Map.Entry<String, MemberReport.Listed> member) {
     MemberReport.Listed listed = member.getValue();
-    return (listed.learner() && !listed.started() && Sites.isRegistered(view))
+    return (listed.learner() && !listed.hasStarted() && Sites.isRegistered(view))
         || view.sites()
-            .at(SiteUrls.wanted(view, member.getKey()))
-            .answer()
+            .responseAt(SiteUrls.desiredUrl(view, member.getKey()))
+            .response()
             .filter(report -> report.memberId().equals(listed.memberId()))
             .isPresent();
   }
 
   private static Decision change(Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
-    String url = SiteUrls.wanted(view, pod);
-    return risk(situation, member)
+    String url = SiteUrls.desiredUrl(view, pod);
+    return obstacle(situation, member)
         .map(RegisterSite::hold)
         .orElseGet(() ->
             new Decision.Act(
                 new Step.ChangePeerUrl(
                     pod, member.memberId(), url, view.membership().orElseThrow().index()),
                 Reason.JOINING_SITES,
-                changing(pod, url)));
+                changeMessage(pod, url)));
   }
 
   /// Why the change must wait. This operator cannot test a URL from the other sites, so their
   /// members must first have connected to the URL that was changed last.
-  private static Optional<String> risk(Situation situation, MemberReport.Listed member) {
+  private static Optional<String> obstacle(Situation situation, MemberReport.Listed member) {
     return Sites.remoteMembers(situation.view()).isEmpty() || !situation.isHealthy(member)
         ? Optional.empty()
         : StabilityGate.forRepair(situation, "the next peer URL changes")
             .or(() ->
-                StabilityGate.linksWithout(situation, member.name(), "gets its new peer URL"));
+                StabilityGate.checkLinksWithout(situation, member.name(), "gets its new peer URL"));
   }
 
-  private static String changing(String pod, String url) {
+  private static String changeMessage(String pod, String url) {
     return "changing the peer URL of %s to %s".formatted(pod, url);
   }
 }

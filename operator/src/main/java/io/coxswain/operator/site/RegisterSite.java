@@ -21,19 +21,19 @@ public final class RegisterSite implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     if (view.site().isEmpty()) {
       return Optional.empty();
     }
-    return Sites.current(view)
+    return Sites.confirmedRecord(view)
         .flatMap(record -> update(view, record))
         .or(() -> pending(view).map(RegisterSite::hold));
   }
 
   /// Why this site is not a part of the cluster yet; empty if it is, or may add its members.
   public static Optional<String> pending(ClusterView view) {
-    Optional<SiteRecord> record = Sites.current(view);
+    Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isPresent() && !Sites.isRegistered(view)) {
       return obstacle(view, record.get())
           .or(() -> Optional.of("registering site " + Sites.name(view)));
@@ -44,11 +44,11 @@ public final class RegisterSite implements Rule {
     if (view.sites().record().isEmpty()) {
       return Optional.of(noContact(view));
     }
-    return record.isEmpty() || view.sites().invited() || !Sites.silent(view).isEmpty()
+    return record.isEmpty() || view.sites().invited() || !Sites.unresponsiveMembers(view).isEmpty()
         ? Optional.of(
             "waiting for the members of all other sites to trust this site's CA, which takes up to"
                 + " two minutes if they and their operators are running"
-                + Sites.silent(view).stream()
+                + Sites.unresponsiveMembers(view).stream()
                     .findFirst()
                     .map("; not responding: "::concat)
                     .orElse(""))
@@ -67,7 +67,7 @@ public final class RegisterSite implements Rule {
     return "cannot join, because no member of another site responds; check spec.site.join and the"
         + " network path from the operator: "
         + view.sites().answers().entrySet().stream()
-            .map(one -> "%s (%s)".formatted(one.getKey(), one.getValue().silence()))
+            .map(one -> "%s (%s)".formatted(one.getKey(), one.getValue().failureReason()))
             .sorted()
             .collect(Collectors.joining(", "));
   }
@@ -88,7 +88,7 @@ public final class RegisterSite implements Rule {
           "waiting for the operator of the first site to register it; check its StoreCluster");
     }
     return view.membersByPod().entrySet().stream()
-        .filter(member -> !member.getValue().isIn(Sites.name(view)))
+        .filter(member -> !member.getValue().isInSite(Sites.name(view)))
         .findFirst()
         .map(member ->
             "waiting for %s to start with the flags of spec.site".formatted(member.getKey()))

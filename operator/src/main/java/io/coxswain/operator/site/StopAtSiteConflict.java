@@ -11,7 +11,7 @@ import java.util.Optional;
 /// Changes nothing while this StoreCluster must not act as its site.
 public final class StopAtSiteConflict implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     return SiteConflicts.givenUp(view)
         .<Decision>map(why -> new Decision.Blocked(Reason.SITE_GIVEN_UP, why))
@@ -20,7 +20,7 @@ public final class StopAtSiteConflict implements Rule {
   }
 
   @Override
-  public boolean lastWord() {
+  public boolean stopsLaterRules() {
     return true;
   }
 }

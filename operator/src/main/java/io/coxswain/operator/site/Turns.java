@@ -42,9 +42,9 @@ public final class Turns {
   private Turns() {}
 
   /// The decision that must precede a step; empty if the step may be taken now.
-  public static Optional<Decision> before(Situation situation, Decision.Act act) {
+  public static Optional<Decision> beforeStep(Situation situation, Decision.Act act) {
     ClusterView view = situation.view();
-    if (!Sites.areSeveral(view) || !endangersQuorum(situation, act.step())) {
+    if (!Sites.isMultiSite(view) || !endangersQuorum(situation, act.step())) {
       return Optional.empty();
     }
     if (!Sites.hasOpenTurn(view)) {
@@ -69,7 +69,7 @@ public final class Turns {
       case Step.ChangePeerUrl change -> isHealthy(situation, change.pod());
       // A transfer to another site needs the turn, or the store could move leadership back while
       // the restart waits for it.
-      case Step.MoveLeader move -> !situation.isOurs(move.to());
+      case Step.MoveLeader move -> !situation.isLocal(move.to());
       default -> false;
     };
   }
@@ -79,10 +79,10 @@ public final class Turns {
   /// @param awaited whether a rule's step is waiting for the turn
   public static Optional<Decision> whenIdle(Situation situation, boolean awaited) {
     ClusterView view = situation.view();
-    if (Sites.current(view).isEmpty()) {
+    if (Sites.confirmedRecord(view).isEmpty()) {
       return Optional.empty();
     }
-    Optional<String> drain = drain(view);
+    Optional<String> drain = drainPurpose(view);
     Optional<Turn> own = Sites.turn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
     if (own.isEmpty()) {
       return drain.map(purpose -> request(view, purpose));
@@ -104,18 +104,18 @@ public final class Turns {
                     + " back"));
   }
 
-  private static Optional<String> drain(ClusterView view) {
+  private static Optional<String> drainPurpose(ClusterView view) {
     return view.pods().values().stream()
         .filter(pod -> !pod.deleting() && view.membersByPod().containsKey(pod.name()))
         .flatMap(pod -> pod.node().map(view.nodes()::get).stream())
         .filter(NodeView::cordoned)
         .findFirst()
-        .filter(_ -> Sites.areSeveral(view))
+        .filter(_ -> Sites.isMultiSite(view))
         .map(node -> "allowing the drain of node " + node.name());
   }
 
   private static Decision request(ClusterView view, String purpose) {
-    Optional<Turn> last = Sites.current(view).map(record -> record.content().getTurn());
+    Optional<Turn> last = Sites.confirmedRecord(view).map(record -> record.content().getTurn());
     if (last.isEmpty()) {
       return hold("waiting for a confirmed leader before " + purpose);
     }
@@ -140,7 +140,7 @@ public final class Turns {
 
   private static boolean mayEnd(Situation situation, Turn turn) {
     ClusterView view = situation.view();
-    return (SiteBudget.isInForce(view) || !Sites.areSeveral(view))
+    return (SiteBudget.isInForce(view) || !Sites.isMultiSite(view))
         && !view.membership().orElseThrow().changing()
         && situation.members().entrySet().stream()
             .filter(member -> !member.getValue().learner())
@@ -156,9 +156,10 @@ public final class Turns {
         pod.filter(found -> found.deleting() && !FreshVolume.isStuck(view, found)).isPresent();
     boolean healthy = isHealthy(situation, name);
     // The leader notices a stopped member only after an election timeout.
-    boolean seenTruly = !healthy || view.report(name).isPresent();
+    boolean leaderViewAccurate = !healthy || view.report(name).isPresent();
     return !stopping
-        && ((view.isReady(name) && healthy) || (seenTruly && hasLasted(view, turn, RETURN_MAX)));
+        && ((view.isReady(name) && healthy)
+            || (leaderViewAccurate && hasLasted(view, turn, RETURN_MAX)));
   }
 
   private static boolean isHealthy(Situation situation, String pod) {
@@ -175,10 +176,10 @@ public final class Turns {
   }
 
   private static Decision write(ClusterView view, Turn turn, String message) {
-    return Refusals.orRest(
+    return Refusals.unlessBackingOff(
         view,
         new Decision.Act(
-            new Step.UpdateSites("turn", Sites.current(view).orElseThrow().with(turn)),
+            new Step.UpdateSites("turn", Sites.confirmedRecord(view).orElseThrow().with(turn)),
             Reason.WAITING_FOR_TURN,
             message));
   }

@@ -47,13 +47,13 @@ final class AuthReadyCheck implements ConditionCheck {
               "spec.auth is not set: every client that can connect can read and write all keys");
     }
     return store
-        .map(seen -> found(auth, seen, UserPlan.of(view, seen)))
+        .map(seen -> checkUsers(auth, seen, UserPlan.of(view, seen)))
         .orElseGet(() ->
             Finding.no(
                 Reason.USERS_PENDING, "the users are unknown because no leader has reported them"));
   }
 
-  private static Finding found(AuthSpec auth, AuthState store, UserPlan plan) {
+  private static Finding checkUsers(AuthSpec auth, AuthState store, UserPlan plan) {
     if (!plan.taken().isEmpty()) {
       return Finding.no(
           Reason.USER_EXISTS,
@@ -67,7 +67,8 @@ final class AuthReadyCheck implements ConditionCheck {
       return Finding.no(Reason.USERS_PENDING, "pending: " + open);
     }
     String users =
-        "users other than root: %d".formatted(auth.wantedUsers().size() - 1) + locked(store);
+        "users other than root: %d".formatted(auth.wantedUsers().size() - 1)
+            + describeLockedUsers(store);
     return store.summary().enabled()
         ? Finding.yes(Reason.AUTH_ENABLED, users)
         : Finding.no(
@@ -79,7 +80,7 @@ final class AuthReadyCheck implements ConditionCheck {
 
   /// Names the users without a role. A restore removes the roles of users that the spec does not
   /// declare.
-  private static String locked(AuthState store) {
+  private static String describeLockedUsers(AuthState store) {
     List<String> names =
         store.users().entrySet().stream()
             .filter(user -> user.getValue().roles().isEmpty())

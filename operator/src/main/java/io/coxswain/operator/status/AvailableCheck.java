@@ -34,13 +34,13 @@ final class AvailableCheck implements ConditionCheck {
       return Finding.no(
           Reason.RESTORING, "the members are stopped while the cluster is being restored");
     }
-    Finding found = ofMembers(input);
-    return found.status().equals("True") ? ofRole(view).orElse(found) : found;
+    Finding found = checkMembers(input);
+    return found.status().equals("True") ? checkRole(view).orElse(found) : found;
   }
 
   /// Empty for a cluster that accepts writes. A standby counts as available, because it serves all that it is meant to.
-  private static Optional<Finding> ofRole(ClusterView view) {
-    if (Imports.isFollowing(view)) {
+  private static Optional<Finding> checkRole(ClusterView view) {
+    if (Imports.isImporting(view)) {
       return Optional.of(Finding.no(Reason.IMPORTING, Imports.describe(view)));
     }
     return Standbys.role(view)
@@ -64,7 +64,7 @@ final class AvailableCheck implements ConditionCheck {
                 + " writes");
   }
 
-  private Finding ofMembers(StatusInput input) {
+  private Finding checkMembers(StatusInput input) {
     ClusterView view = input.view();
     if (!input.bootstrapped() && view.spec().joinsSites()) {
       return Finding.no(
@@ -73,7 +73,8 @@ final class AvailableCheck implements ConditionCheck {
     }
     if (!input.bootstrapped()) {
       return Finding.no(
-          Reason.BOOTSTRAPPING, "not all initial members have joined yet; " + waitedFor(view));
+          Reason.BOOTSTRAPPING,
+          "not all initial members have joined yet; " + describeMissingMembers(view));
     }
     if (view.spec().hibernates()) {
       return Finding.hibernating();
@@ -111,7 +112,7 @@ final class AvailableCheck implements ConditionCheck {
           "%s is the leader; %d of %d voters are healthy"
               .formatted(leader.get().pod(), health.healthyCount(), health.voterCount()));
     }
-    if (CleanStarts.explainOutage(view)) {
+    if (CleanStarts.isPlannedOutage(view)) {
       return Finding.no(
           Reason.MEMBERS_STARTING,
           "the members are starting after a planned stop and have no leader yet");
@@ -119,7 +120,7 @@ final class AvailableCheck implements ConditionCheck {
     // Tolerate one observation without a leader, which may be a lost packet or a leader transfer.
     return view.memory().leaderMissed()
         ? withoutLeader(view)
-        : asBefore(view).orElseGet(() -> withoutLeader(view));
+        : previousIfTrue(view).orElseGet(() -> withoutLeader(view));
   }
 
   /// A tie-breaker and a site that leaves have no clients, so they report on the whole cluster.
@@ -130,19 +131,19 @@ final class AvailableCheck implements ConditionCheck {
         && health.healthyCount() == health.healthyElsewhere(view);
   }
 
-  private Optional<Finding> asBefore(ClusterView view) {
+  private Optional<Finding> previousIfTrue(ClusterView view) {
     return Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
         .filter(condition -> condition.type().equals(type()) && condition.status().equals("True"))
         .map(condition -> Finding.yes(Reason.QUORUM_HEALTHY, condition.message()))
         .findFirst();
   }
 
-  private static String waitedFor(ClusterView view) {
-    return view.hindrances().isEmpty()
+  private static String describeMissingMembers(ClusterView view) {
+    return view.podBlockers().isEmpty()
         ? SilentMembers.of(view)
             .map(silent -> "not responding: " + silent)
             .orElse("see the condition Progressing")
-        : Finding.hindered(view.hindrances());
+        : Finding.describePodBlockers(view.podBlockers());
   }
 
   /// Leaves room for the remedy within the length limit of a message.
@@ -152,12 +153,12 @@ final class AvailableCheck implements ConditionCheck {
         : members.substring(0, MEMBERS_CHARACTERS_MAX) + "...";
   }
 
-  private static String lastResort(ClusterView view, long answering) {
+  private static String recoveryAdvice(ClusterView view, long responding) {
     if (!Sites.remoteMembers(view).isEmpty()) {
       return "this site may only be cut off from the others, or they may have given it up; see"
           + " docs/sites.md#when-a-site-is-lost";
     }
-    return answering == 0
+    return responding == 0
         ? "if all volumes are permanently lost, see docs/runbooks/everything-lost.md"
         : "if they are permanently lost, run: kubectl coxswain recover %s -n %s"
             .formatted(view.names().name(), view.names().namespace());
@@ -177,10 +178,10 @@ final class AvailableCheck implements ConditionCheck {
 
   private static Finding withoutLeader(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
-    long answering =
-        view.answers().values().stream().filter(answer -> answer.answer().isPresent()).count()
+    long responding =
+        view.answers().values().stream().filter(answer -> answer.response().isPresent()).count()
             + Sites.remoteMembers(view).size()
-            - Sites.silent(view).size();
+            - Sites.unresponsiveMembers(view).size();
     long ready = view.pods().keySet().stream().filter(view::isReady).count();
     // Readiness is a linearizable read, so a ready pod shows that the quorum exists.
     if (ready > 0 && followsRemoteLeader(view)) {
@@ -189,7 +190,7 @@ final class AvailableCheck implements ConditionCheck {
           "the leader is in another site and does not respond to the operator; check the network"
               + " path from the operator to its peer URL");
     }
-    if (answering == 0 && ready >= QuorumMath.quorum(voters)) {
+    if (responding == 0 && ready >= QuorumMath.quorum(voters)) {
       return Finding.unknown(
           Reason.UNREACHABLE,
           "the pods are ready, but no member responds to the operator; check the network path to"
@@ -202,7 +203,7 @@ final class AvailableCheck implements ConditionCheck {
           "members exit with APPLY_FAILED at Raft log entry %d, and new volumes would not help; do not delete any PVC, and follow docs/runbooks/apply-failed.md with failedEntry: %s"
               .formatted(failed.get().index(), FailedEntries.yaml(failed.get())));
     }
-    if (answering < QuorumMath.quorum(voters)) {
+    if (responding < QuorumMath.quorum(voters)) {
       Optional<String> newer = NewerFormat.describe(view);
       if (newer.isPresent()) {
         return Finding.no(Reason.QUORUM_LOST, newer.get());
@@ -211,17 +212,17 @@ final class AvailableCheck implements ConditionCheck {
           Reason.QUORUM_LOST,
           "%d of %d voters respond, but a quorum needs %d; do not delete any PVC, and bring back %s; %s"
               .formatted(
-                  answering,
+                  responding,
                   voters,
                   QuorumMath.quorum(voters),
                   SilentMembers.of(view).map(AvailableCheck::shortened).orElse("the other members"),
-                  lastResort(view, answering)));
+                  recoveryAdvice(view, responding)));
     }
     return Finding.no(
         Reason.NO_LEADER,
         "%d of %d voters respond, but there is no confirmed leader%s%s"
             .formatted(
-                answering,
+                responding,
                 voters,
                 SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""),
                 new PartialFailures(view).causes()));

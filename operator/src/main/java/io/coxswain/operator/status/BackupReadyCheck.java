@@ -32,22 +32,22 @@ public final class BackupReadyCheck implements ConditionCheck {
   }
 
   /// Why no snapshot can be taken; the empty string if no problem is known.
-  public static String trouble(ClusterView view) {
+  public static String problem(ClusterView view) {
     return Backups.report(view).filter(report -> report.getProblemsCount() == 0).isPresent()
         ? ""
-        : Conditions.cut(of(view).message());
+        : Conditions.truncate(of(view).message());
   }
 
   private static Finding of(ClusterView view) {
     if (!SiteOwner.isHere(view)) {
-      return Finding.no(Reason.NO_BACKUP, Backups.rest(view).orElseThrow());
+      return Finding.no(Reason.NO_BACKUP, Backups.suspensionReason(view).orElseThrow());
     }
     BackupSpec spec = view.spec().backup();
     if (spec == null) {
       return Finding.no(
           Reason.NO_BACKUP, "spec.backup is not set: the data exists only on the members' volumes");
     }
-    return Backups.rest(view)
+    return Backups.suspensionReason(view)
         .map(why -> Finding.no(Reason.BACKUP_PENDING, why))
         .or(() -> Backups.report(view).map(report -> withEviction(view, of(spec, report))))
         .orElseGet(() -> withoutAgent(view));
@@ -55,9 +55,9 @@ public final class BackupReadyCheck implements ConditionCheck {
 
   private static Finding withoutAgent(ClusterView view) {
     Earlier earlier = Earlier.of(view, "BackupReady");
-    String silence = view.helpers().silence(AuxiliaryPod.BACKUP, view.names());
-    return earlier.is(Reason.NO_BACKUP)
-            || (earlier.is(Reason.BACKUP_PENDING) && !earlier.hasLasted(AGENT_START_MAX))
+    String silence = view.helpers().whyUnresponsive(AuxiliaryPod.BACKUP, view.names());
+    return earlier.hasReason(Reason.NO_BACKUP)
+            || (earlier.hasReason(Reason.BACKUP_PENDING) && !earlier.hasLasted(AGENT_START_MAX))
         ? Finding.no(Reason.BACKUP_PENDING, "the backup agent is starting: " + silence)
         : Finding.no(Reason.BACKUP_AGENT_DOWN, "the backup agent is unavailable: " + silence);
   }
@@ -77,7 +77,7 @@ public final class BackupReadyCheck implements ConditionCheck {
             && !report.getGap()
             && report.getNow().getSeconds() - report.getRestorableUntil().getSeconds()
                 < BEHIND_MAX.toSeconds();
-    String moment =
+    String recoveryPoint =
         report.hasRestorableUntil()
             ? "the latest recovery point is "
                 + (current
@@ -90,10 +90,10 @@ public final class BackupReadyCheck implements ConditionCheck {
           first.getKind() == Problem.Kind.STORAGE
               ? Reason.BACKUP_STORAGE_FAILING
               : Reason.BACKUP_FAILING,
-          moment + "; " + first.getMessage());
+          recoveryPoint + "; " + first.getMessage());
     }
     if (spec.rests()) {
-      return Finding.no(Reason.BACKUP_PAUSED, moment);
+      return Finding.no(Reason.BACKUP_PAUSED, recoveryPoint);
     }
     if (!report.hasRestorableUntil()) {
       return Finding.no(Reason.BACKUP_PENDING, "the first snapshot is in progress");
@@ -101,11 +101,12 @@ public final class BackupReadyCheck implements ConditionCheck {
     if (report.getGap()) {
       return Finding.no(
           Reason.BACKUP_GAP,
-          moment + "; the change log has a gap after that, and a new snapshot is in progress");
+          recoveryPoint
+              + "; the change log has a gap after that, and a new snapshot is in progress");
     }
     return current || !spec.shipsLog()
-        ? Finding.yes(Reason.BACKUP_CURRENT, moment + verification(report))
-        : Finding.no(Reason.BACKUP_BEHIND, moment + verification(report));
+        ? Finding.yes(Reason.BACKUP_CURRENT, recoveryPoint + verification(report))
+        : Finding.no(Reason.BACKUP_BEHIND, recoveryPoint + verification(report));
   }
 
   /// A time and not an age, so that the status changes only when the agent has verified again.

@@ -43,12 +43,12 @@ final class CertificatesReadyCheck implements ConditionCheck {
             Finding.no(
                 problem.pending() ? Reason.CERTIFICATE_NOT_ISSUED : Reason.CERTIFICATE_UNUSABLE,
                 problem.message()))
-        .orElseGet(() -> inUse(view, tls));
+        .orElseGet(() -> checkIssued(view, tls));
   }
 
-  private static Finding inUse(ClusterView view, TlsSpec tls) {
-    List<String> missing = Certificates.missing(view);
-    Optional<Instant> end = Certificates.end(view);
+  private static Finding checkIssued(ClusterView view, TlsSpec tls) {
+    List<String> missing = Certificates.missingSecrets(view);
+    Optional<Instant> end = Certificates.earliestExpiry(view);
     if (!missing.isEmpty() || end.isEmpty()) {
       return Finding.no(
           Reason.CERTIFICATES_PENDING,
@@ -62,7 +62,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
                 .formatted(end.get(), plane.sourceSecret(view.names(), view.spec()).orElseThrow()));
       }
     }
-    Optional<Instant> unrenewed = Certificates.unrenewed(view);
+    Optional<Instant> unrenewed = Certificates.overdueExpiry(view);
     if (unrenewed.isPresent()) {
       return expiring(view, unrenewed.get());
     }
@@ -73,7 +73,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
         ? Finding.yes(
             Reason.PLAINTEXT_ALLOWED,
             "%s; clients without TLS are still accepted, %s"
-                .formatted(valid, whoStillComesWithout(view)))
+                .formatted(valid, describePlaintextClients(view)))
         : Certificates.nextRollover(view)
             .map(due ->
                 Finding.yes(
@@ -99,21 +99,21 @@ final class CertificatesReadyCheck implements ConditionCheck {
     if (view.spec().changesStopped()) {
       return "are not renewed while spec.paused is set";
     }
-    String yours =
+    String userProvided =
         Stream.of(Plane.values())
             .flatMap(
                 plane -> plane.source(view.spec()).map(CertificateSourceSpec::secretName).stream())
             .distinct()
             .collect(Collectors.joining(" and "));
-    return yours.isEmpty()
+    return userProvided.isEmpty()
         ? "are renewed automatically"
-        : "are renewed automatically, except %s, which you must renew".formatted(yours);
+        : "are renewed automatically, except %s, which you must renew".formatted(userProvided);
   }
 
-  private static String whoStillComesWithout(ClusterView view) {
+  private static String describePlaintextClients(ClusterView view) {
     List<String> clients =
         view.answers().values().stream()
-            .flatMap(answer -> answer.answer().stream())
+            .flatMap(answer -> answer.response().stream())
             .flatMap(member -> member.plaintextClients().stream())
             .distinct()
             .sorted()

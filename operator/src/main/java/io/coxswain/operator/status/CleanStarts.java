@@ -29,9 +29,9 @@ final class CleanStarts {
   private CleanStarts() {}
 
   /// Whether these unhealthy voters of a cluster with a quorum are all starting as planned.
-  static boolean areAll(ClusterView view, Collection<String> pods) {
+  static boolean areAllPlanned(ClusterView view, Collection<String> pods) {
     Earlier degraded = Earlier.of(view, "Degraded");
-    return !degraded.isAnyOf(Summary.MEMBER_FAULTS)
+    return !degraded.hasAnyReason(Summary.MEMBER_FAULTS)
         && !isOverdue(degraded)
         && pods.stream()
             .filter(pod -> !isInTurnElsewhere(view, pod))
@@ -43,37 +43,37 @@ final class CleanStarts {
 
   /// Whether the cluster has no leader only because its members start after a planned stop: hibernation, a restore, or the restart of the
   /// only voter.
-  static boolean explainOutage(ClusterView view) {
+  static boolean isPlannedOutage(ClusterView view) {
     Earlier available = Earlier.of(view, "Available");
     boolean onlyVoterRestarts =
         Integer.valueOf(1).equals(view.status().votingMembers())
-            && available.is(Reason.QUORUM_HEALTHY)
+            && available.hasReason(Reason.QUORUM_HEALTHY)
             && view.pods().keySet().stream().allMatch(pod -> isNew(view, pod));
     boolean planned =
         onlyVoterRestarts
-            || available.is(Reason.HIBERNATING)
-            || available.is(Reason.RESTORING)
-            || (available.is(Reason.MEMBERS_STARTING) && !isOverdue(available));
+            || available.hasReason(Reason.HIBERNATING)
+            || available.hasReason(Reason.RESTORING)
+            || (available.hasReason(Reason.MEMBERS_STARTING) && !isOverdue(available));
     return planned
-        && view.hindrances().isEmpty()
+        && view.podBlockers().isEmpty()
         && view.pods().keySet().stream().noneMatch(pod -> showsError(view, pod));
   }
 
   private static boolean isInTurnElsewhere(ClusterView view, String described) {
     return Sites.turn(view).stream()
-        .flatMap(
-            turn -> view.membersElsewhere().stream().filter(member -> member.isIn(turn.getSite())))
+        .flatMap(turn ->
+            view.membersElsewhere().stream().filter(member -> member.isInSite(turn.getSite())))
         .map(Health::describe)
         .anyMatch(described::equals);
   }
 
   private static boolean isOverdue(Earlier condition) {
-    return condition.is(Reason.MEMBERS_STARTING) && condition.hasLasted(START_MAX);
+    return condition.hasReason(Reason.MEMBERS_STARTING) && condition.hasLasted(START_MAX);
   }
 
   /// Ignores the errors of a terminating pod, which are obsolete.
   private static boolean showsError(ClusterView view, String pod) {
-    return view.hindrances().containsKey(pod)
+    return view.podBlockers().containsKey(pod)
         || Optional.ofNullable(view.pods().get(pod))
             .filter(found -> !found.deleting())
             .flatMap(PodView::lastError)
@@ -87,7 +87,7 @@ final class CleanStarts {
     if (pod == null || pod.deleting()) {
       return true;
     }
-    boolean starting = Earlier.of(view, "Degraded").is(Reason.MEMBERS_STARTING);
+    boolean starting = Earlier.of(view, "Degraded").hasReason(Reason.MEMBERS_STARTING);
     return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
         .filter(member -> pod.uid().equals(member.podUid()))
         .filter(member -> member.phase() == MemberStatus.Phase.RUNNING)

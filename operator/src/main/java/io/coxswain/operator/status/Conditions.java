@@ -21,7 +21,7 @@ final class Conditions {
 
   /// Reasons for intended states and warnings. Entering or leaving one resets `lastTransitionTime`,
   /// so that a subsequent fault does not inherit its age.
-  private static final Set<Reason> TIMED_APART =
+  private static final Set<Reason> RESETS_TRANSITION_TIME =
       Set.of(
           Reason.NO_BACKUP,
           Reason.NO_TLS,
@@ -94,7 +94,7 @@ final class Conditions {
   }
 
   /// Builds a condition. Its `lastTransitionTime` changes only with its status, or when a reason in
-  /// [#TIMED_APART] starts or ends.
+  /// [#RESETS_TRANSITION_TIME] starts or ends.
   static Condition condition(
       List<Condition> present, String type, Finding finding, long generation, Instant now) {
     Optional<Condition> before =
@@ -103,7 +103,7 @@ final class Conditions {
         .type(type)
         .status(finding.status())
         .reason(finding.reason().pascalCase())
-        .message(cut(finding.message()))
+        .message(truncate(finding.message()))
         .observedGeneration(generation)
         .lastTransitionTime(
             before
@@ -116,12 +116,12 @@ final class Conditions {
 
   private static boolean isSameState(String before, String now) {
     return before.equals(now)
-        || TIMED_APART.stream()
+        || RESETS_TRANSITION_TIME.stream()
             .map(Reason::pascalCase)
             .noneMatch(reason -> reason.equals(before) || reason.equals(now));
   }
 
-  static String cut(String message) {
+  static String truncate(String message) {
     return message.length() <= MESSAGE_CHARACTERS_MAX
         ? message
         : message.substring(0, MESSAGE_CHARACTERS_MAX);

@@ -47,11 +47,11 @@ final class CrashLoops {
   private static List<PodView> of(ClusterView view) {
     Collection<String> members = members(view);
     // The container runs for a moment at each attempt, which does not end a known loop.
-    boolean known = Earlier.of(view, "Degraded").is(Reason.MEMBER_CRASH_LOOPING);
+    boolean known = Earlier.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);
     return view.pods().values().stream()
         .filter(pod -> members.contains(pod.name()) && !pod.ready() && !pod.deleting())
         .filter(pod -> pod.restarts() >= RESTARTS_MIN && pod.lastError().isPresent())
-        .filter(pod -> known || (!pod.running() && view.silentFor(pod, SILENT_MIN)))
+        .filter(pod -> known || (!pod.running() && view.isUnresponsiveFor(pod, SILENT_MIN)))
         .toList();
   }
 
@@ -61,7 +61,7 @@ final class CrashLoops {
       return view.pods().keySet();
     }
     return view.membership().isEmpty()
-        ? LastKnownList.names(view)
+        ? LastKnownList.podNames(view)
         : view.membersByPod().entrySet().stream()
             .filter(member -> !member.getValue().learner())
             .map(Map.Entry::getKey)

@@ -30,7 +30,7 @@ final class DataLossPossibleCheck implements ConditionCheck {
           Reason.NOTHING_GIVEN_UP, "the new cluster ID %s was acknowledged".formatted(now));
     }
     String accept = open ? "" : ". To acknowledge this, run: " + view.names().acceptCommand(now);
-    if (Restores.isOf(view, last)) {
+    if (Restores.isRestoreRecovery(view, last)) {
       return Finding.yes(
           Reason.RESTORED,
           "cluster %s was restored from a backup at %s; writes after the restore point exist only in the old data%s"

@@ -26,7 +26,7 @@ final class DegradedCheck implements ConditionCheck {
     if (!input.bootstrapped()) {
       return newerFormat(view)
           .or(() -> CrashLoops.finding(view))
-          .or(() -> hindered(view))
+          .or(() -> blockedPods(view))
           .orElseGet(() -> Finding.bootstrapping(view));
     }
     if (view.spec().hibernates()) {
@@ -37,7 +37,7 @@ final class DegradedCheck implements ConditionCheck {
         .or(() -> newerFormat(view))
         .or(() -> CrashLoops.finding(view))
         .or(() -> input.health().map(health -> withLeader(view, health)))
-        .or(() -> hindered(view))
+        .or(() -> blockedPods(view))
         .orElseGet(() -> withoutLeader(view));
   }
 
@@ -46,9 +46,9 @@ final class DegradedCheck implements ConditionCheck {
   }
 
   private static Finding withLeader(ClusterView view, Health health) {
-    TreeSet<String> troubled = new TreeSet<>(health.unhealthyPods(view));
-    troubled.addAll(notReadyVoters(view, health));
-    if (troubled.isEmpty() && !Sites.unmanagedMembers(view).isEmpty()) {
+    TreeSet<String> unhealthy = new TreeSet<>(health.unhealthyPods(view));
+    unhealthy.addAll(notReadyVoters(view, health));
+    if (unhealthy.isEmpty() && !Sites.unmanagedMembers(view).isEmpty()) {
       return Finding.yes(
           Reason.MEMBER_ELSEWHERE,
           "these members are not pods of this cluster: %s"
@@ -57,24 +57,24 @@ final class DegradedCheck implements ConditionCheck {
                       .map(Health::describe)
                       .collect(Collectors.joining(", "))));
     }
-    if (troubled.isEmpty()) {
+    if (unhealthy.isEmpty()) {
       return withHealthyMembers(view, health);
     }
-    if (CleanStarts.areAll(view, troubled) && SpaceUse.exceeded(view).isEmpty()) {
+    if (CleanStarts.areAllPlanned(view, unhealthy) && SpaceUse.exceeded(view).isEmpty()) {
       return Finding.no(
           Reason.MEMBERS_STARTING,
           "waiting for %s to start; %d of %d voters are healthy"
-              .formatted(String.join(", ", troubled), health.healthyCount(), health.voterCount()));
+              .formatted(String.join(", ", unhealthy), health.healthyCount(), health.voterCount()));
     }
     String names =
-        troubled.stream()
+        unhealthy.stream()
             .map(pod ->
-                Optional.ofNullable(view.hindrances().get(pod))
+                Optional.ofNullable(view.podBlockers().get(pod))
                     .map(why -> "%s (%s)".formatted(pod, why))
                     .orElse(pod))
             .collect(Collectors.joining(", "));
     String causes = new PartialFailures(view).causes();
-    return health.complete()
+    return health.allVotersHealthy()
             || QuorumMath.survivesOneLoss(health.voterCount(), health.healthyCount())
         ? Finding.yes(
             Reason.MEMBERS_UNHEALTHY,
@@ -86,7 +86,7 @@ final class DegradedCheck implements ConditionCheck {
   }
 
   private static Finding withoutLeader(ClusterView view) {
-    if (CleanStarts.explainOutage(view)) {
+    if (CleanStarts.isPlannedOutage(view)) {
       return Finding.no(Reason.MEMBERS_STARTING, "the members are starting");
     }
     return Finding.unknown(
@@ -95,16 +95,17 @@ final class DegradedCheck implements ConditionCheck {
             + SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""));
   }
 
-  private static Optional<Finding> hindered(ClusterView view) {
-    return view.hindrances().isEmpty()
+  private static Optional<Finding> blockedPods(ClusterView view) {
+    return view.podBlockers().isEmpty()
         ? Optional.empty()
-        : Optional.of(Finding.yes(Reason.PODS_HINDERED, Finding.hindered(view.hindrances())));
+        : Optional.of(
+            Finding.yes(Reason.PODS_HINDERED, Finding.describePodBlockers(view.podBlockers())));
   }
 
   private static Finding withHealthyMembers(ClusterView view, Health health) {
     return SpaceUse.exceeded(view)
         .map(full -> Finding.yes(Reason.SPACE_EXCEEDED, full))
-        .or(() -> hindered(view))
+        .or(() -> blockedPods(view))
         .or(() -> partialFailure(view))
         .or(() ->
             SpaceUse.runningOut(view).map(soon -> Finding.yes(Reason.SPACE_RUNNING_OUT, soon)))

@@ -19,12 +19,12 @@ record Earlier(Optional<Condition> condition, Instant now) {
         view.now());
   }
 
-  boolean is(Reason reason) {
+  boolean hasReason(Reason reason) {
     return condition.filter(found -> found.reason().equals(reason.pascalCase())).isPresent();
   }
 
-  boolean isAnyOf(Set<Reason> reasons) {
-    return reasons.stream().anyMatch(this::is);
+  boolean hasAnyReason(Set<Reason> reasons) {
+    return reasons.stream().anyMatch(this::hasReason);
   }
 
   boolean hasStatus(String status) {

@@ -39,8 +39,8 @@ record Finding(String status, Reason reason, String message) {
   }
 
   /// Lists each blocked pod with its reason.
-  static String hindered(Map<String, String> hindrances) {
-    return hindrances.entrySet().stream()
+  static String describePodBlockers(Map<String, String> podBlockers) {
+    return podBlockers.entrySet().stream()
         .map(entry -> entry.getKey() + ": " + entry.getValue())
         .collect(Collectors.joining("; "));
   }

@@ -19,7 +19,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     Optional<MemberReport> source = Timings.source(input.view());
     Optional<Tuning> tuning = source.flatMap(MemberReport::tuning);
-    List<Tuning.Finding> findings = new PartialFailures(input.view()).with(tuning);
+    List<Tuning.Finding> findings = new PartialFailures(input.view()).mergedWith(tuning);
     if (!findings.isEmpty() && findings.getFirst().harmful()) {
       Tuning.Finding worst = findings.getFirst();
       return Finding.no(
@@ -28,7 +28,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
               .formatted(
                   Operations.timestamp(worst.since()),
                   worst.message(),
-                  PartialFailures.named(". Also: ", findings.subList(1, findings.size()))));
+                  PartialFailures.describe(". Also: ", findings.subList(1, findings.size()))));
     }
     if (input.view().confirmedLeader().isEmpty()) {
       return Finding.unknown(
@@ -41,7 +41,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
             "the heartbeat interval and election timeout (%s) fit the measured latencies%s"
                 .formatted(
                     source.orElseThrow().timing().millis(),
-                    PartialFailures.named("; see status.timing.findings for ", findings)))
+                    PartialFailures.describe("; see status.timing.findings for ", findings)))
         : Finding.unknown(
             Reason.NOT_MEASURED, "not every voter has reported enough measurements yet");
   }

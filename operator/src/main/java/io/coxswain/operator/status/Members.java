@@ -36,7 +36,7 @@ final class Members {
     names.addAll(listed.keySet());
     if (view.membership().isEmpty()) {
       // Keep the known members even if their pods were deleted.
-      before(view)
+      previous(view)
           .filter(member -> member.memberId() != null)
           .forEach(member -> names.add(member.name()));
     }
@@ -47,7 +47,7 @@ final class Members {
   private static MemberStatus member(ClusterView view, String name) {
     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
     Optional<MemberReport.Listed> listed = Optional.ofNullable(view.membersByPod().get(name));
-    Optional<MemberStatus> before = before(view, name);
+    Optional<MemberStatus> before = previous(view, name);
     boolean known = view.membership().isPresent();
     Optional<String> id =
         known
@@ -56,7 +56,7 @@ final class Members {
     Optional<MemberStatus.Role> role =
         known
             ? listed.map(member -> role(view, member.memberId(), member.learner()))
-            : before.map(MemberStatus::role).map(Members::withoutLead);
+            : before.map(MemberStatus::role).map(Members::demoteLeader);
     MemberStatus.Phase phase = phase(pod);
     Optional<String> version =
         view.report(name).map(MemberReport::version).or(() -> before.map(MemberStatus::version));
@@ -74,7 +74,7 @@ final class Members {
         .phase(phase)
         .version(version.orElse(null))
         .restarts(pod.map(PodView::restarts).orElse(null))
-        .lastError(pod.flatMap(PodView::lastError).map(Members::cut).orElse(null))
+        .lastError(pod.flatMap(PodView::lastError).map(Members::truncate).orElse(null))
         .since(
             before
                 .filter(member -> member.phase() == phase)
@@ -93,7 +93,7 @@ final class Members {
     return leads ? MemberStatus.Role.LEADER : MemberStatus.Role.VOTER;
   }
 
-  private static MemberStatus.Role withoutLead(MemberStatus.Role role) {
+  private static MemberStatus.Role demoteLeader(MemberStatus.Role role) {
     return role == MemberStatus.Role.LEADER ? MemberStatus.Role.VOTER : role;
   }
 
@@ -115,15 +115,15 @@ final class Members {
         : MemberStatus.Phase.PENDING;
   }
 
-  private static Optional<MemberStatus> before(ClusterView view, String name) {
-    return before(view).filter(member -> member.name().equals(name)).findFirst();
+  private static Optional<MemberStatus> previous(ClusterView view, String name) {
+    return previous(view).filter(member -> member.name().equals(name)).findFirst();
   }
 
-  private static Stream<MemberStatus> before(ClusterView view) {
+  private static Stream<MemberStatus> previous(ClusterView view) {
     return Optional.ofNullable(view.status().members()).orElse(List.of()).stream();
   }
 
-  private static String cut(String text) {
+  private static String truncate(String text) {
     return text.length() <= LAST_ERROR_CHARACTERS_MAX
         ? text
         : text.substring(0, LAST_ERROR_CHARACTERS_MAX);

@@ -22,12 +22,12 @@ final class MembersUpToDateCheck implements ConditionCheck {
     if (!input.bootstrapped()) {
       return Finding.bootstrapping(input.view());
     }
-    return anotherVersion(input.view()).orElseGet(() -> pods(input.view()));
+    return pendingVersionChange(input.view()).orElseGet(() -> checkPods(input.view()));
   }
 
   /// Reports a version change that has not reached the status yet. Pods are built from the version
   /// in the status, which a separate step updates.
-  private static Optional<Finding> anotherVersion(ClusterView view) {
+  private static Optional<Finding> pendingVersionChange(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .flatMap(present ->
             Optional.of(WantedVersion.of(view.spec(), present))
@@ -39,7 +39,7 @@ final class MembersUpToDateCheck implements ConditionCheck {
                     Finding.no(Reason.ROLLING_OUT, "updating all members to " + wanted.image())));
   }
 
-  private static Finding pods(ClusterView view) {
+  private static Finding checkPods(ClusterView view) {
     Rollout rollout = Rollout.of(view);
     if (!rollout.isComplete()) {
       return Finding.no(
@@ -49,7 +49,7 @@ final class MembersUpToDateCheck implements ConditionCheck {
     }
     // A rollout ends when its last pod is ready. A pod that fails later does not reopen it.
     return view.pods().keySet().stream()
-        .filter(pod -> !view.isReady(pod) && hasBegun(view))
+        .filter(pod -> !view.isReady(pod) && wasRollingOut(view))
         .findFirst()
         .map(pod ->
             Finding.no(Reason.ROLLING_OUT, pod + " matches the current spec and is starting"))
@@ -57,7 +57,7 @@ final class MembersUpToDateCheck implements ConditionCheck {
             () -> Finding.yes(Reason.MEMBERS_UP_TO_DATE, "every pod matches the current spec"));
   }
 
-  private static boolean hasBegun(ClusterView view) {
+  private static boolean wasRollingOut(ClusterView view) {
     return Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
         .anyMatch(condition ->
             condition.type().equals("MembersUpToDate") && condition.status().equals("False"));

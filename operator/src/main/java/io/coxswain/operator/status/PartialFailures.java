@@ -40,7 +40,7 @@ final class PartialFailures {
   }
 
   /// These findings together with those of the diagnosis, the most harmful first.
-  List<Tuning.Finding> with(Optional<Tuning> diagnosis) {
+  List<Tuning.Finding> mergedWith(Optional<Tuning> diagnosis) {
     Set<List<String>> seen = new HashSet<>();
     return Stream.of(
             findings.stream().filter(one -> ROOT_CAUSES.contains(one.cause())).toList(),
@@ -55,14 +55,14 @@ final class PartialFailures {
 
   /// The end of a condition's message, which names each cause and culprit. Empty without findings.
   String causes() {
-    return named("; findings: ", findings);
+    return describe("; findings: ", findings);
   }
 
   boolean has(Reason cause) {
     return findings.stream().anyMatch(one -> one.cause().equals(cause.pascalCase()));
   }
 
-  static String named(String prefix, List<Tuning.Finding> findings) {
+  static String describe(String prefix, List<Tuning.Finding> findings) {
     return findings.isEmpty()
         ? ""
         : findings.stream()
@@ -82,7 +82,7 @@ final class PartialFailures {
     List<MemberReport> local =
         view.pods().keySet().stream().flatMap(pod -> view.report(pod).stream()).toList();
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
-    return QuorumMath.canCommit(voters, local.size()) && !CleanStarts.explainOutage(view)
+    return QuorumMath.canCommit(voters, local.size()) && !CleanStarts.isPlannedOutage(view)
         ? local
         : List.of();
   }
@@ -99,17 +99,17 @@ final class PartialFailures {
     }
     // The other conditions describe a member that responds to nobody.
     boolean needsResponse = finding.getCause().equals(HealthFindings.MEMBER_UNREACHABLE);
-    return HealthFindings.members(finding).stream()
+    return HealthFindings.culprits(finding).stream()
         .allMatch(name ->
-            isStayingVoter(name)
+            isActiveVoter(name)
                 && reports.stream()
                     .filter(report -> report.name().equals(name))
                     .findFirst()
-                    .map(report -> !report.health().startExplains(finding))
+                    .map(report -> !report.health().isExplainedByStartup(finding))
                     .orElse(!needsResponse));
   }
 
-  private boolean isStayingVoter(String name) {
+  private boolean isActiveVoter(String name) {
     PodView pod = view.pods().get(name);
     return (pod == null || (pod.running() && !pod.deleting()))
         && view.membership().orElse(reports.getFirst().membership()).members().stream()

@@ -37,12 +37,14 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     }
     return Standbys.report(view)
         .map(report -> of(view, role, report))
-        .orElseGet(() -> unconfirmed(view, Standbys.silence(view)));
+        .orElseGet(() -> unconfirmed(view, Standbys.unavailableMessage(view)));
   }
 
   private Finding of(ClusterView view, Role role, ReplicatorReport report) {
     String problem =
-        report.getProblem().isEmpty() ? "" : ": " + Standbys.inSpecTerms(report.getProblem());
+        report.getProblem().isEmpty()
+            ? ""
+            : ": " + Standbys.replaceFlagsWithSpecFields(report.getProblem());
     if (report.getLocal().getState().getPromotion().getMustFence()) {
       return Finding.no(
           Reason.PRIMARY_NOT_FENCED,
@@ -68,7 +70,8 @@ final class ReplicationHealthyCheck implements ConditionCheck {
   private Finding unconfirmed(ClusterView view, String why) {
     Earlier earlier = Earlier.of(view, type());
     return earlier.hasStatus("False")
-            || (earlier.is(Reason.REPLICATION_PENDING) && earlier.hasLasted(REPLICATOR_START_MAX))
+            || (earlier.hasReason(Reason.REPLICATION_PENDING)
+                && earlier.hasLasted(REPLICATOR_START_MAX))
         ? Finding.no(Reason.REPLICATION_FAILING, why)
         : Finding.unknown(Reason.REPLICATION_PENDING, why);
   }

@@ -23,23 +23,23 @@ final class SilentMembers {
     SortedSet<String> pods =
         new TreeSet<>(Comparator.comparing((String pod) -> view.names().ordinal(pod).orElse(0)));
     pods.addAll(view.answers().keySet());
-    pods.addAll(view.hindrances().keySet());
-    pods.addAll(LastKnownList.names(view));
+    pods.addAll(view.podBlockers().keySet());
+    pods.addAll(LastKnownList.podNames(view));
     String silent =
         Stream.concat(
                 pods.stream()
-                    .filter(pod -> answer(view, pod).flatMap(Answer::answer).isEmpty())
+                    .filter(pod -> answer(view, pod).flatMap(Answer::response).isEmpty())
                     .map(pod -> "%s (%s)".formatted(pod, why(view, pod))),
-                Sites.silent(view).stream())
+                Sites.unresponsiveMembers(view).stream())
             .collect(Collectors.joining(", "));
     return Optional.of(silent).filter(text -> !text.isEmpty());
   }
 
   private static String why(ClusterView view, String pod) {
     return LostData.of(view, pod)
-        .map(loss -> "it " + loss.words())
+        .map(loss -> "it " + loss.description())
         .or(() -> PodTrouble.of(view, pod))
-        .orElseGet(() -> answer(view, pod).map(Answer::silence).orElse("it was not queried"));
+        .orElseGet(() -> answer(view, pod).map(Answer::failureReason).orElse("it was not queried"));
   }
 
   private static Optional<Answer<?>> answer(ClusterView view, String pod) {

@@ -36,7 +36,7 @@ final class SitesHealthyCheck implements ConditionCheck {
                 .or(() -> RegisterSite.pending(view))
                 .map(why -> Finding.no(Reason.JOINING_SITES, why)))
         .or(() -> unreachable(view))
-        .orElseGet(() -> ofOwner(view));
+        .orElseGet(() -> checkOwner(view));
   }
 
   /// Reports sites in which no member responds. The site that holds the turn is exempt until
@@ -46,10 +46,10 @@ final class SitesHealthyCheck implements ConditionCheck {
     List<SitesStatus.Member> remote = Sites.remoteMembers(view);
     remote.forEach(member -> silent.add(Objects.requireNonNull(member.site())));
     remote.stream()
-        .filter(member -> view.sites().at(member.peerURL()).answer().isPresent())
+        .filter(member -> view.sites().responseAt(member.peerURL()).response().isPresent())
         .forEach(member -> silent.remove(member.site()));
     Sites.turn(view)
-        .filter(_ -> !Earlier.of(view, "Degraded").isAnyOf(Summary.MEMBER_FAULTS))
+        .filter(_ -> !Earlier.of(view, "Degraded").hasAnyReason(Summary.MEMBER_FAULTS))
         .ifPresent(turn -> silent.remove(turn.getSite()));
     return silent.isEmpty()
         ? Optional.empty()
@@ -58,10 +58,11 @@ final class SitesHealthyCheck implements ConditionCheck {
                 Reason.SITE_UNREACHABLE,
                 "no member in %s responds to this operator; see docs/sites.md#when-a-site-is-lost. Not responding: %s"
                     .formatted(
-                        String.join(" or ", silent), String.join(", ", Sites.silent(view)))));
+                        String.join(" or ", silent),
+                        String.join(", ", Sites.unresponsiveMembers(view)))));
   }
 
-  private static Finding ofOwner(ClusterView view) {
+  private static Finding checkOwner(ClusterView view) {
     Optional<String> owner = SiteOwner.name(view);
     if (owner.isEmpty()) {
       return Finding.no(Reason.JOINING_SITES, "the site registers when the cluster has a leader");

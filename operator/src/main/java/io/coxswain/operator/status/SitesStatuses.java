@@ -24,7 +24,7 @@ final class SitesStatuses {
 
   static @Nullable SitesStatus of(ClusterView view) {
     Optional<LeaderView> leader = view.site().flatMap(_ -> view.confirmedLeader());
-    if (leader.isEmpty() || view.strangeClusterId().isPresent()) {
+    if (leader.isEmpty() || view.unexpectedClusterId().isPresent()) {
       return view.status().sites();
     }
     Map<String, Long> latencies = new TreeMap<>();

@@ -24,33 +24,34 @@ final class SpaceUse {
   static Optional<String> exceeded(ClusterView view) {
     return space(view)
         .filter(space -> !space.fullMembers().isEmpty())
-        .map(space -> "writes are rejected (NOSPACE), but reads work: " + wayOut(view, space));
+        .map(space -> "writes are rejected (NOSPACE), but reads work: " + remedy(view, space));
   }
 
-  private static String wayOut(ClusterView view, Space space) {
-    List<String> lowDisks = those(view, Space::diskIsLow);
+  private static String remedy(ClusterView view, Space space) {
+    List<String> lowDisks = podsMatching(view, Space::diskIsLow);
     if (!lowDisks.isEmpty()) {
       return "the disk of %s is nearly full; raise spec.storage.size or delete other files from the volume, and writes resume automatically"
           .formatted(String.join(", ", lowDisks));
     }
-    List<String> fullOfKeys = those(view, member -> member.keys().percent() >= USED_UP_PERCENT);
+    List<String> fullOfKeys =
+        podsMatching(view, member -> member.keys().percent() >= USED_UP_PERCENT);
     if (!fullOfKeys.isEmpty()) {
       return "the keys have filled the memory that %s can use for them (%s), so a larger disk or quota does not help; delete keys or give the members more memory (docs/runbooks/more-memory.md), then run: etcdctl alarm disarm"
           .formatted(String.join(", ", fullOfKeys), ByteSize.format(space.keys().bytesMax()));
     }
     if (dataPercent(space) >= WARNED_FROM_PERCENT) {
       return "the data uses %s; raise %s and writes resume automatically, or delete keys, compact and run: etcdctl alarm disarm"
-          .formatted(share(space), whatHelps(view));
+          .formatted(describeUsage(space), fieldsToRaise(view));
     }
     return "space is available again and the data uses %s; to resume writes, run: etcdctl alarm disarm"
-        .formatted(share(space));
+        .formatted(describeUsage(space));
   }
 
   /// The pods whose own space report matches the predicate.
-  private static List<String> those(ClusterView view, Predicate<Space> trouble) {
+  private static List<String> podsMatching(ClusterView view, Predicate<Space> predicate) {
     return view.answers().entrySet().stream()
         .filter(entry ->
-            entry.getValue().answer().flatMap(MemberReport::space).filter(trouble).isPresent())
+            entry.getValue().response().flatMap(MemberReport::space).filter(predicate).isPresent())
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -62,7 +63,7 @@ final class SpaceUse {
           if (dataPercent(space) >= WARNED_FROM_PERCENT) {
             return Optional.of(
                 "the data uses %s%s; raise %s or delete keys before writes are rejected"
-                    .formatted(share(space), growth(space), whatHelps(view)));
+                    .formatted(describeUsage(space), growth(space), fieldsToRaise(view)));
           }
           return space.keys().percent() >= WARNED_FROM_PERCENT
               ? Optional.of(
@@ -76,7 +77,7 @@ final class SpaceUse {
 
   /// The fields to raise, with values that the API server accepts: a quota is at most half of the volume. Writes resume below 80 % of a
   /// larger quota, so less than a quarter more does not help.
-  private static String whatHelps(ClusterView view) {
+  private static String fieldsToRaise(ClusterView view) {
     long size = WantedSpace.volumeBytes(view);
     StoreSpec store = view.spec().store();
     String set = store == null ? null : store.quota();
@@ -107,7 +108,7 @@ final class SpaceUse {
         .orElse("");
   }
 
-  private static String share(Space space) {
+  private static String describeUsage(Space space) {
     return "%s of the quota of %s"
         .formatted(
             ByteSize.format(space.usedBytes()), ByteSize.format(space.settings().quotaBytes()));

@@ -32,7 +32,7 @@ final class SpecAcceptedCheck implements ConditionCheck {
                 || reason == Reason.VERSION_REFUSED
                 || reason == Reason.LIMITS_CONFLICT)
         ? Finding.no(reason, message)
-        : TenantPlan.postponed(input.view())
+        : TenantPlan.postponementReason(input.view())
             .map(why -> Finding.yes(Reason.LIMITS_PENDING, why))
             .orElseGet(() -> Finding.yes(Reason.SPEC_ACCEPTED, "the spec is valid"));
   }

@@ -57,7 +57,7 @@ public final class StatusAssembler {
         .selector(selector(view))
         .clusterId(
             view.confirmedLeader()
-                .filter(_ -> view.strangeClusterId().isEmpty())
+                .filter(_ -> view.unexpectedClusterId().isEmpty())
                 .map(leader -> leader.report().clusterId().toString())
                 .orElse(before.clusterId()))
         .bootstrapped(bootstrapped)
@@ -69,10 +69,10 @@ public final class StatusAssembler {
                 : before.genesis())
         .version(version(view, outcome))
         .members(Members.of(view))
-        .operation(Operations.after(view, decision).orElse(null))
+        .operation(Operations.statusAfter(view, decision).orElse(null))
         .timing(Timings.of(input))
         .lastReplacement(Replacements.last(view, decision))
-        .recoveries(Recoveries.after(view, decision))
+        .recoveries(Recoveries.statusAfter(view, decision))
         .backup(Backups.status(view))
         .restore(
             decision instanceof Decision.Act(Step.SetRestore(var restore), var _, var _)
@@ -118,23 +118,23 @@ public final class StatusAssembler {
   }
 
   private static @Nullable VersionStatus version(ClusterView view, Outcome outcome) {
-    VersionStatus latched =
+    VersionStatus recorded =
         switch (outcome) {
-          case Outcome.Latched(List<String> _, VersionStatus born) -> born;
+          case Outcome.Latched(List<String> _, VersionStatus initial) -> initial;
           case Outcome.VersionSet(VersionStatus wanted) -> wanted;
           case Outcome.Idle _, Outcome.Done _, Outcome.NotDone _, Outcome.Retimed _ ->
-              WantedVersion.settled(view);
+              WantedVersion.forStatus(view);
         };
-    if (latched == null) {
+    if (recorded == null) {
       return null;
     }
     Set<String> running =
         view.membersByPod().keySet().stream()
             .map(pod -> view.report(pod).map(MemberReport::version).orElse(""))
             .collect(Collectors.toSet());
-    boolean alike = running.size() == 1 && !running.contains("");
-    return latched
-        .withCurrent(alike ? running.iterator().next() : latched.current())
+    boolean uniform = running.size() == 1 && !running.contains("");
+    return recorded
+        .withCurrent(uniform ? running.iterator().next() : recorded.current())
         .withFeatureLevel(FeatureLevelSoak.status(view));
   }
 }

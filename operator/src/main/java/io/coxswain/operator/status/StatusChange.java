@@ -37,13 +37,13 @@ public enum StatusChange {
       return NONE;
     }
     // The first round-trip times after bootstrap or a leader change are written immediately.
-    boolean firstRoundTrips = !knowsRoundTrips(before) && knowsRoundTrips(after);
+    boolean firstRoundTrips = !hasRoundTripTimes(before) && hasRoundTripTimes(after);
     // Tools wait for the condition, so it must not stay Unknown for longer than that is true.
     boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
     if (firstRoundTrips || measuredAgain || !withoutNumbers(before).equals(withoutNumbers(after))) {
       return MEANINGFUL;
     }
-    return judgement(before).equals(judgement(after)) ? NUMBERS : JUDGEMENT;
+    return assessment(before).equals(assessment(after)) ? NUMBERS : JUDGEMENT;
   }
 
   private static boolean isUnmeasured(StoreClusterStatus status) {
@@ -51,11 +51,11 @@ public enum StatusChange {
         .anyMatch(one -> one.type().equals(MEASURED_CONDITION) && one.status().equals("Unknown"));
   }
 
-  private static boolean knowsRoundTrips(StoreClusterStatus status) {
+  private static boolean hasRoundTripTimes(StoreClusterStatus status) {
     return status.timing() != null && status.timing().rtt() != null;
   }
 
-  private static List<String> judgement(StoreClusterStatus status) {
+  private static List<String> assessment(StoreClusterStatus status) {
     return Stream.concat(
             conditions(status)
                 .filter(condition -> condition.type().equals(MEASURED_CONDITION))

@@ -152,7 +152,7 @@ final class Summary {
         PERMANENT_OUTAGES.contains(available.reason())
             || (available.reason() == Reason.QUORUM_LOST && CrashLoops.preventQuorum(view))
             || (available.reason() == Reason.QUORUM_LOST && NewerFormat.describe(view).isPresent())
-            || (earlier.isAnyOf(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
+            || (earlier.hasAnyReason(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
     return Optional.of(fault(available, permanent));
   }
 
@@ -165,7 +165,7 @@ final class Summary {
     boolean permanent =
         degraded.reason() == Reason.MEMBER_CRASH_LOOPING
             || degraded.reason() == Reason.FORMAT_TOO_NEW
-            || (earlier.isAnyOf(MEMBER_FAULTS) && earlier.hasLasted(SELF_HEALING_MAX));
+            || (earlier.hasAnyReason(MEMBER_FAULTS) && earlier.hasLasted(SELF_HEALING_MAX));
     return Optional.of(fault(degraded, permanent));
   }
 
@@ -183,7 +183,7 @@ final class Summary {
     boolean empty = view.status().restore() == null && view.status().imported() == null;
     return Optional.of(finding("Available"))
         .filter(available -> available.reason() == Reason.BOOTSTRAPPING && empty && !isBlocked())
-        .filter(_ -> earlier.is(Reason.BOOTSTRAPPING) && earlier.hasLasted(BOOTSTRAP_MAX))
+        .filter(_ -> earlier.hasReason(Reason.BOOTSTRAPPING) && earlier.hasLasted(BOOTSTRAP_MAX))
         .map(available -> fault(available, true));
   }
 
@@ -209,13 +209,13 @@ final class Summary {
         .filter(
             finding -> !finding.status().equals("True") && finding.reason() != Reason.HIBERNATING)
         .findFirst()
-        .map(this::withItsCause)
+        .map(this::withCause)
         .or(() -> isUnfinished() ? Optional.of(ofDecision()) : Optional.empty())
         .or(this::missingMembers);
   }
 
   /// A new member's PVC is unbound at first, which is part of the work in progress.
-  private Finding withItsCause(Finding unmet) {
+  private Finding withCause(Finding unmet) {
     return unmet.reason() == Reason.VOLUMES_PENDING && !(decision instanceof Decision.Rest)
         ? Finding.no(decision.why(), decision.text() + "; " + unmet.message())
         : unmet;
@@ -227,7 +227,7 @@ final class Summary {
             .filter(pod -> !view.isReady(pod))
             .toList();
     long serving = view.pods().values().stream().filter(PodView::ready).count();
-    if (hasItsMembers(view) && starting.isEmpty() && serving == view.spec().wantedReplicas()) {
+    if (membersMatchSpec(view) && starting.isEmpty() && serving == view.spec().wantedReplicas()) {
       return Optional.empty();
     }
     if (!(decision instanceof Decision.Rest)) {
@@ -249,11 +249,11 @@ final class Summary {
         .or(this::lateHeartbeats)
         .orElseGet(() ->
             decision instanceof Decision.Rest
-                ? atRest()
+                ? whenIdle()
                 : Finding.yes(decision.why(), decision.text()));
   }
 
-  private Finding atRest() {
+  private Finding whenIdle() {
     Finding available = finding("Available");
     return available.reason() == Reason.STANDBY
         ? available
@@ -303,7 +303,7 @@ final class Summary {
         || (doing == Reason.WAITING_FOR_STORE && Earlier.of(view, "Ready").hasStatus("False"));
   }
 
-  private static boolean hasItsMembers(ClusterView view) {
+  private static boolean membersMatchSpec(ClusterView view) {
     if (view.spec().hibernates()) {
       return view.pods().isEmpty();
     }
@@ -315,7 +315,7 @@ final class Summary {
                 && Sites.unmanagedMembers(view).isEmpty()
                 && view.membersByPod().values().stream().noneMatch(MemberReport.Listed::learner))
         .orElseGet(() ->
-            Set.copyOf(LastKnownList.names(view)).equals(wanted)
+            Set.copyOf(LastKnownList.podNames(view)).equals(wanted)
                 && Objects.requireNonNullElse(view.status().learners(), 0) == 0);
   }
 }

@@ -20,9 +20,9 @@ public final class TaskStatuses {
   public static StoreTaskStatus of(TaskAnswer answer, Instant now) {
     TaskView task = answer.task();
     Phase phase = answer.phase();
-    String message = Conditions.cut(answer.message());
+    String message = Conditions.truncate(answer.message());
     String succeeded = phase == Phase.SUCCEEDED ? "True" : phase.isLast() ? "False" : "Unknown";
-    Finding over = new Finding(phase.isLast() ? "True" : "False", reason(phase), message);
+    Finding finished = new Finding(phase.isLast() ? "True" : "False", reason(phase), message);
     return StoreTaskStatusBuilder.builder()
         .observedGeneration(task.generation())
         .act(task.spec().act())
@@ -32,8 +32,9 @@ public final class TaskStatuses {
         .endedAt(phase.isLast() ? Operations.timestamp(now) : null)
         .conditions(
             List.of(
-                condition(task, "Finished", over, now),
-                condition(task, "Succeeded", new Finding(succeeded, over.reason(), message), now)))
+                condition(task, "Finished", finished, now),
+                condition(
+                    task, "Succeeded", new Finding(succeeded, finished.reason(), message), now)))
         .build();
   }
 

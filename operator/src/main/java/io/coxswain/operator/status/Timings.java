@@ -60,8 +60,8 @@ final class Timings {
   private static TimingStatus of(StatusInput input, MemberReport source) {
     ClusterView view = input.view();
     Optional<Tuning> tuning = source.tuning();
-    List<TimingStatus.Finding> findings = findings(new PartialFailures(view).with(tuning));
-    Why why = why(input, source);
+    List<TimingStatus.Finding> findings = findings(new PartialFailures(view).mergedWith(tuning));
+    Why why = explain(input, source);
     return TimingStatusBuilder.builder()
         .epoch(why.epoch())
         .heartbeatMillis((int) why.timing().heartbeatMillis())
@@ -69,15 +69,15 @@ final class Timings {
         .binding(why.binding())
         .reason(why.reason())
         .changedAt(why.changedAt())
-        .appliedMembers(source.raft().leading() ? applied(source, why.epoch()) : null)
+        .appliedMembers(source.raft().leading() ? appliedMemberCount(source, why.epoch()) : null)
         .rtt(rtt(view, source))
-        .fsyncP99Micros(worst(view, MemberReport::syncP99Nanos))
-        .pauseP99Micros(worst(view, MemberReport::pauseP99Nanos))
+        .fsyncP99Micros(worstMicros(view, MemberReport::syncP99Nanos))
+        .pauseP99Micros(worstMicros(view, MemberReport::pauseP99Nanos))
         .contactGapP999Micros(TwoDigits.of(source.timing().contactGapP999Nanos() / NANOS_PER_MICRO))
         .recommended(
             tuning
                 .flatMap(Tuning::target)
-                .filter(target -> !target.sameBeat(why.timing()))
+                .filter(target -> !target.hasSameTimeouts(why.timing()))
                 .map(target ->
                     new TimingStatus.Recommended(
                         target.heartbeatMillis(), target.electionMillis(), target.reason()))
@@ -89,12 +89,15 @@ final class Timings {
                     Operations.timestamp(view.now().plus(wait).truncatedTo(ChronoUnit.MINUTES)))
                 .orElse(null))
         .leftOut(
-            tuning.map(found -> leftOut(view, found)).filter(pods -> !pods.isEmpty()).orElse(null))
+            tuning
+                .map(found -> excludedPods(view, found))
+                .filter(pods -> !pods.isEmpty())
+                .orElse(null))
         .findings(findings.isEmpty() ? null : findings)
         .build();
   }
 
-  private static String leftOut(ClusterView view, Tuning tuning) {
+  private static String excludedPods(ClusterView view, Tuning tuning) {
     return view.membersByPod().entrySet().stream()
         .filter(member -> tuning.leftOut().contains(member.getValue().memberId()))
         .map(Map.Entry::getKey)
@@ -122,19 +125,19 @@ final class Timings {
       @Nullable String reason,
       @Nullable String changedAt) {}
 
-  private static Why why(StatusInput input, MemberReport source) {
+  private static Why explain(StatusInput input, MemberReport source) {
     long epoch = source.timing().epoch();
     Timing inForce = source.timing().millis();
     String now = Operations.timestamp(input.view().now());
     if (input.outcome() instanceof Outcome.Retimed set) {
-      return new Why(set.epoch(), set.timing(), Binding.FIXED.word(), "set in spec.timing", now);
+      return new Why(set.epoch(), set.timing(), Binding.FIXED.label(), "set in spec.timing", now);
     }
     TimingStatus before = input.view().status().timing();
     Optional<Tuning.Proposal> change =
         source
             .tuning()
             .flatMap(Tuning::change)
-            .filter(last -> last.epoch() == epoch && last.sameBeat(inForce));
+            .filter(last -> last.epoch() == epoch && last.hasSameTimeouts(inForce));
     if (before != null && before.epoch() == epoch) {
       return change
           .filter(last -> supersedes(last, before))
@@ -156,7 +159,7 @@ final class Timings {
 
   /// The leader may keep the same timeouts for another reason. A reason that differs only in its numbers is not worth a write.
   private static boolean supersedes(Tuning.Proposal change, TimingStatus before) {
-    return !Binding.FIXED.word().equals(before.binding())
+    return !Binding.FIXED.label().equals(before.binding())
         && !withoutNumbers(change.reason()).equals(withoutNumbers(before.reason()));
   }
 
@@ -164,7 +167,7 @@ final class Timings {
     return reason == null ? "" : reason.replaceAll("[0-9.]+", "");
   }
 
-  private static int applied(MemberReport report, long epoch) {
+  private static int appliedMemberCount(MemberReport report, long epoch) {
     long others =
         report.timing().acknowledged().stream()
             .filter(one -> one.epoch() >= epoch)
@@ -192,10 +195,10 @@ final class Timings {
         .orElse(null);
   }
 
-  private static long worst(ClusterView view, ToLongFunction<MemberReport> nanos) {
+  private static long worstMicros(ClusterView view, ToLongFunction<MemberReport> nanos) {
     return TwoDigits.of(
         view.answers().values().stream()
-                .flatMap(answer -> answer.answer().stream())
+                .flatMap(answer -> answer.response().stream())
                 .mapToLong(nanos)
                 .max()
                 .orElse(0)

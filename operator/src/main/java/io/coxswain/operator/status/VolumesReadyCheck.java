@@ -52,7 +52,7 @@ final class VolumesReadyCheck implements ConditionCheck {
         .orElseGet(() ->
             Finding.yes(
                 Reason.VOLUMES_BOUND,
-                "%d PVCs are bound%s".formatted(ours.size(), abandoned(ours))));
+                "%d PVCs are bound%s".formatted(ours.size(), describeCancelledExpansions(ours))));
   }
 
   private static Finding terminating(List<VolumeView> volumes) {
@@ -65,7 +65,7 @@ final class VolumesReadyCheck implements ConditionCheck {
   }
 
   private static Optional<Finding> migrating(ClusterView view) {
-    List<String> pods = VolumeMigration.pods(view);
+    List<String> pods = VolumeMigration.podsToMigrate(view);
     return pods.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -81,7 +81,7 @@ final class VolumesReadyCheck implements ConditionCheck {
         ours.stream()
             .filter(volume -> volume.requestedBytes() < wanted)
             .flatMap(volume ->
-                Refusals.last(view, new Step.GrowVolume(volume, view.spec().storage().size()))
+                Refusals.lastReason(view, new Step.GrowVolume(volume, view.spec().storage().size()))
                     .map(why -> "%s: %s".formatted(volume.name(), why))
                     .stream())
             .findFirst()
@@ -133,7 +133,7 @@ final class VolumesReadyCheck implements ConditionCheck {
 
   /// Names the PVCs with a cancelled expansion. Kubernetes does not let their request go back to
   /// their capacity.
-  private static String abandoned(List<VolumeView> volumes) {
+  private static String describeCancelledExpansions(List<VolumeView> volumes) {
     return volumes.stream()
         .filter(volume -> volume.capacityBytes() < volume.requestedBytes())
         .map(volume ->

@@ -31,7 +31,7 @@ public sealed interface Answer<T> {
   }
 
   /// The response, or empty if the request did not succeed.
-  default Optional<T> answer() {
+  default Optional<T> response() {
     return switch (this) {
       case Answered<T>(T value) -> Optional.of(value);
       case Refused<T> _, Unreachable<T> _, NotAsked<T> _ -> Optional.empty();
@@ -39,7 +39,7 @@ public sealed interface Answer<T> {
   }
 
   /// Why the request did not succeed, or an empty string if it did.
-  default String silence() {
+  default String failureReason() {
     return switch (this) {
       case Answered<T> _ -> "";
       case Refused<T>(Refusal _, String why) -> why;

@@ -41,10 +41,11 @@ final class AuthWire {
                     user -> user.getName(),
                     user -> new AuthState.User(user.getRolesList(), !user.getNoPassword()))),
         response.getRolesList().stream()
-            .collect(Collectors.toMap(role -> role.getName().toStringUtf8(), AuthWire::granted)));
+            .collect(
+                Collectors.toMap(role -> role.getName().toStringUtf8(), AuthWire::permissionsOf)));
   }
 
-  private static List<Permission> granted(Role role) {
+  private static List<Permission> permissionsOf(Role role) {
     return role.getKeyPermissionList().stream()
         .map(one ->
             new Permission(
@@ -83,7 +84,7 @@ final class AuthWire {
                   .setRangeEnd(permission.rangeEnd())
                   .build());
       case AuthChange.AddUser(String user, Optional<String> password) ->
-          new Call<>(AuthGrpc.getUserAddMethod(), user(user, password));
+          new Call<>(AuthGrpc.getUserAddMethod(), addUserRequest(user, password));
       case AuthChange.DeleteUser(String user) ->
           new Call<>(
               AuthGrpc.getUserDeleteMethod(),
@@ -104,7 +105,7 @@ final class AuthWire {
     };
   }
 
-  private static AuthUserAddRequest user(String name, Optional<String> password) {
+  private static AuthUserAddRequest addUserRequest(String name, Optional<String> password) {
     return AuthUserAddRequest.newBuilder()
         .setName(name)
         .setPassword(password.orElse(""))

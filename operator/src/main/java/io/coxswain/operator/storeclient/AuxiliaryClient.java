@@ -33,8 +33,8 @@ public final class AuxiliaryClient {
   private AuxiliaryClient() {}
 
   /// Fetches the pod's status into `report`. Returns empty if there is no valid response.
-  public static <B extends Message.Builder> Optional<B> report(String address, B report) {
-    return send(to(address, "/status"))
+  public static <B extends Message.Builder> Optional<B> fetchReport(String address, B report) {
+    return send(requestTo(address, "/status"))
         .flatMap(json -> {
           try {
             JsonFormat.parser().ignoringUnknownFields().merge(json, report);
@@ -52,7 +52,7 @@ public final class AuxiliaryClient {
   /// Requests a backup, switchover or promotion, which the pod runs once per `name`. Returns
   /// whether the pod accepted the request.
   public static boolean request(String address, String token, String name) {
-    return send(to(address, "/requests/" + name)
+    return send(requestTo(address, "/requests/" + name)
             .header("Authorization", "Bearer " + token)
             .POST(HttpRequest.BodyPublishers.noBody()))
         .isPresent();
@@ -63,7 +63,7 @@ public final class AuxiliaryClient {
     return "http://%s:%d".formatted(address.contains(":") ? "[" + address + "]" : address, PORT);
   }
 
-  private static HttpRequest.Builder to(String address, String path) {
+  private static HttpRequest.Builder requestTo(String address, String path) {
     return HttpRequest.newBuilder(URI.create(url(address) + path));
   }
 
@@ -75,12 +75,12 @@ public final class AuxiliaryClient {
                 HttpResponse.BodyHandlers.ofString(), Channels.INBOUND_BYTES_MAX));
     try {
       return Optional.of(call.copy().orTimeout(CALL_MAX.toMillis(), TimeUnit.MILLISECONDS).join())
-          .filter(answer -> answer.statusCode() < HttpURLConnection.HTTP_MULT_CHOICE)
+          .filter(response -> response.statusCode() < HttpURLConnection.HTTP_MULT_CHOICE)
           .map(HttpResponse::body);
-    } catch (CompletionException silent) {
+    } catch (CompletionException failure) {
       LOG.atDebug()
           .addKeyValue("address", request.build().uri().getAuthority())
-          .setCause(silent)
+          .setCause(failure)
           .log("an auxiliary pod did not respond");
       call.cancel(true);
       return Optional.empty();

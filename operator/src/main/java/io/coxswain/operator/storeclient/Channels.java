@@ -44,7 +44,7 @@ final class Channels implements AutoCloseable {
     this.interceptors = interceptors;
   }
 
-  synchronized ManagedChannel to(Endpoint endpoint) {
+  synchronized ManagedChannel channelFor(Endpoint endpoint) {
     ManagedChannel channel = open.computeIfAbsent(endpoint, this::connect);
     if (open.size() > CHANNELS_MAX) {
       var eldest = open.entrySet().iterator();
@@ -60,7 +60,7 @@ final class Channels implements AutoCloseable {
   }
 
   private ManagedChannel connect(Endpoint endpoint) {
-    return secured(endpoint)
+    return newBuilder(endpoint)
         // Always connect to members directly, even if the process has a proxy configured.
         .proxyDetector(_ -> null)
         .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
@@ -72,7 +72,7 @@ final class Channels implements AutoCloseable {
         .build();
   }
 
-  private static NettyChannelBuilder secured(Endpoint endpoint) {
+  private static NettyChannelBuilder newBuilder(Endpoint endpoint) {
     NettyChannelBuilder channel = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
     if (endpoint.identity().isEmpty()) {
       return channel.usePlaintext();

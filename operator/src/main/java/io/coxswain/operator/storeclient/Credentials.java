@@ -29,19 +29,19 @@ public record Credentials(String username, String password) {
   /// Generates new credentials.
   ///
   /// @param user the user's name in the spec
-  public static Credentials make(String user, Instant now) {
+  public static Credentials generate(String user, Instant now) {
     String username = user + "-" + TIME.format(now.atZone(ZoneOffset.UTC));
     String letters =
         RANDOM
             .ints(RANDOM_LETTERS, 0, LETTERS.length())
             .mapToObj(index -> LETTERS.substring(index, index + 1))
             .reduce("", String::concat);
-    return new Credentials(username, letters + check(username, letters));
+    return new Credentials(username, letters + checksum(username, letters));
   }
 
   /// The checksum at the end of a password. It reveals a manually edited password, which the store
   /// would not accept.
-  private static String check(String username, String letters) {
+  private static String checksum(String username, String letters) {
     try {
       byte[] hash =
           MessageDigest.getInstance("SHA-256")
@@ -53,20 +53,20 @@ public record Credentials(String username, String password) {
   }
 
   /// Whether these credentials were generated for that user and have not been edited.
-  public boolean areOf(String user) {
-    return isNameOf(user, username)
+  public boolean areValidFor(String user) {
+    return isUsernameFor(user, username)
         && password.length() == RANDOM_LETTERS + CHECK_LETTERS
-        && password.endsWith(check(username, password.substring(0, RANDOM_LETTERS)));
+        && password.endsWith(checksum(username, password.substring(0, RANDOM_LETTERS)));
   }
 
   /// Whether `username` has the form of a generated username, current or past, of the spec's
   /// `user`.
-  public static boolean isNameOf(String user, String username) {
+  public static boolean isUsernameFor(String user, String username) {
     Matcher parts = USERNAME.matcher(username);
-    return parts.matches() && parts.group(1).equals(user) && madeAt(username).isPresent();
+    return parts.matches() && parts.group(1).equals(user) && parseTimestamp(username).isPresent();
   }
 
-  private static Optional<Instant> madeAt(String username) {
+  private static Optional<Instant> parseTimestamp(String username) {
     Matcher parts = USERNAME.matcher(username);
     try {
       return parts.matches()
@@ -78,8 +78,8 @@ public record Credentials(String username, String password) {
   }
 
   /// The creation time, which is part of the username.
-  public Instant since() {
-    return madeAt(username).orElseThrow();
+  public Instant createdAt() {
+    return parseTimestamp(username).orElseThrow();
   }
 
   /// Omits the password.

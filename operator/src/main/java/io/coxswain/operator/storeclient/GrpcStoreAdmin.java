@@ -53,13 +53,13 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public StoreAdmin following(long electionMillis) {
-    return new GrpcStoreAdmin(channels, deadlines.following(electionMillis));
+  public StoreAdmin forElectionTimeout(long electionMillis) {
+    return new GrpcStoreAdmin(channels, deadlines.forElectionTimeout(electionMillis));
   }
 
   @Override
   public Answer<MemberReport> describe(Endpoint member) {
-    return ask(() ->
+    return attempt(() ->
         Wire.report(
             call(
                 member,
@@ -69,8 +69,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<ReadProof> confirm(Endpoint member) {
-    return ask(() -> {
+  public Answer<ReadProof> confirmLeader(Endpoint member) {
+    return attempt(() -> {
       ResponseHeader header =
           call(member, deadlines.query(), KVGrpc.getRangeMethod(), ReadProbe.REQUEST).getHeader();
       return new ReadProof(new MemberId(header.getMemberId()), header.getRaftTerm());
@@ -80,9 +80,9 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public Answer<MemberReport> describePeer(Endpoint member) {
     Answer<MemberReport> answer =
-        ask(() ->
+        attempt(() ->
             Wire.report(
-                AdminGrpc.newBlockingStub(channels.to(member))
+                AdminGrpc.newBlockingStub(channels.channelFor(member))
                     .withDeadlineAfter(deadlines.query())
                     .describe(DescribeRequest.getDefaultInstance())));
     if (answer instanceof Answer.Unreachable) {
@@ -94,7 +94,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<ReadCoordinationResponse> readSites(Endpoint member) {
-    return ask(() ->
+    return attempt(() ->
         call(
             member,
             deadlines.query(),
@@ -109,27 +109,27 @@ public final class GrpcStoreAdmin implements StoreAdmin {
             .setExpectedVersion(changed.version())
             .setContent(changed.content().toByteString())
             .build();
-    return ask(() ->
+    return attempt(() ->
         call(member, deadlines.change(), AdminGrpc.getUpdateCoordinationMethod(), request)
             .getVersion());
   }
 
   @Override
-  public Runnable watchLeader(Endpoint member, Consumer<Lead> told, Runnable lost) {
+  public Runnable watchLeader(Endpoint member, Consumer<Lead> onLeader, Runnable onLost) {
     ManagedChannel channel;
     try {
-      channel = channels.to(member);
+      channel = channels.channelFor(member);
     } catch (StatusRuntimeException unusableCertificate) {
-      lost.run();
+      onLost.run();
       return () -> {};
     }
-    return LeaderStream.open(channel, told, lost);
+    return LeaderStream.open(channel, onLeader, onLost);
   }
 
   @Override
   public Answer<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
-    return ask(() ->
+    return attempt(() ->
         Wire.membership(
             call(
                     leader,
@@ -141,7 +141,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
-    return ask(() ->
+    return attempt(() ->
         new MemberId(
             call(
                     leader,
@@ -153,7 +153,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
-    return ask(() -> {
+    return attempt(() -> {
       call(
           leader,
           deadlines.change(),
@@ -165,7 +165,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
-    return ask(() ->
+    return attempt(() ->
         call(
                 member,
                 deadlines.change(),
@@ -177,7 +177,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
-    return ask(() ->
+    return attempt(() ->
         Wire.settings(
             call(
                     member,
@@ -189,7 +189,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<Integer> raiseFeatureLevel(Endpoint member, int level) {
-    return ask(() ->
+    return attempt(() ->
         call(
                 member,
                 deadlines.change(),
@@ -199,8 +199,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<AuthState> auth(Endpoint member) {
-    return ask(() ->
+  public Answer<AuthState> describeAuth(Endpoint member) {
+    return attempt(() ->
         AuthWire.state(
             call(
                 member,
@@ -211,8 +211,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<AuthChange> change(Endpoint member, AuthChange change) {
-    return ask(() -> {
-      var _ = once(member, AuthWire.call(change));
+    return attempt(() -> {
+      var _ = callWithoutFallback(member, AuthWire.call(change));
       return change;
     });
   }
@@ -220,15 +220,15 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public void drainClients(Endpoint member) {
     var _ =
-        ask(() ->
-            RedirectGrpc.newFutureStub(channels.to(member))
+        attempt(() ->
+            RedirectGrpc.newFutureStub(channels.channelFor(member))
                 .withDeadlineAfter(deadlines.query())
                 .drainClients(DrainClientsRequest.getDefaultInstance()));
   }
 
   @Override
-  public Answer<List<Tenant>> tenants(Endpoint member) {
-    return ask(() ->
+  public Answer<List<Tenant>> listTenants(Endpoint member) {
+    return attempt(() ->
         TenantWire.tenants(
             call(
                 member,
@@ -239,7 +239,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<TenantChange> change(Endpoint member, TenantChange change) {
-    return ask(() -> {
+    return attempt(() -> {
       switch (change) {
         case TenantChange.Put(Tenant tenant) ->
             call(
@@ -260,13 +260,13 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   /// Calls the Auth service without the JSON fallback, because its JSON requests are authenticated
   /// only by token and not by client certificate.
-  private <Q extends Message, R extends Message> R once(
-      Endpoint member, AuthWire.Call<Q, R> asked) {
+  private <Q extends Message, R extends Message> R callWithoutFallback(
+      Endpoint member, AuthWire.Call<Q, R> authCall) {
     return ClientCalls.blockingUnaryCall(
-        channels.to(member),
-        asked.method(),
+        channels.channelFor(member),
+        authCall.method(),
         CallOptions.DEFAULT.withDeadlineAfter(deadlines.change().toMillis(), TimeUnit.MILLISECONDS),
-        asked.request());
+        authCall.request());
   }
 
   @Override
@@ -278,25 +278,25 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   /// connection. If the first attempt of a conditional change took effect, the retry is rejected
   /// because its expected index or epoch is outdated.
   private <Q extends Message, R extends Message> R call(
-      Endpoint member, Duration patience, MethodDescriptor<Q, R> method, Q request) {
-    Deadline deadline = Deadline.after(patience.toMillis(), TimeUnit.MILLISECONDS);
+      Endpoint member, Duration timeout, MethodDescriptor<Q, R> method, Q request) {
+    Deadline deadline = Deadline.after(timeout.toMillis(), TimeUnit.MILLISECONDS);
     try {
       return ClientCalls.blockingUnaryCall(
-          channels.to(member), method, CallOptions.DEFAULT.withDeadline(deadline), request);
+          channels.channelFor(member), method, CallOptions.DEFAULT.withDeadline(deadline), request);
     } catch (StatusRuntimeException failure) {
-      if (!Wire.isHangUp(failure.getStatus())) {
+      if (!Wire.isConnectionDropped(failure.getStatus())) {
         throw failure;
       }
       try {
         return JsonFallback.call(member, method, request, deadline);
-      } catch (IOException unheard) {
-        failure.addSuppressed(unheard);
+      } catch (IOException fallbackFailure) {
+        failure.addSuppressed(fallbackFailure);
         throw failure;
       }
     }
   }
 
-  private static <T> Answer<T> ask(Supplier<T> call) {
+  private static <T> Answer<T> attempt(Supplier<T> call) {
     try {
       return new Answer.Answered<>(call.get());
     } catch (StatusRuntimeException failure) {

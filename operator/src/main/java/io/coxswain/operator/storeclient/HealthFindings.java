@@ -42,7 +42,7 @@ public final class HealthFindings {
     boolean leaderWorks = reported.stream().anyMatch(Health::getLeaderWorks);
     List<Finding> all =
         reported.stream()
-            .flatMap(view -> credible(view, leaderWorks))
+            .flatMap(view -> credibleFindings(view, leaderWorks))
             .sorted(
                 Comparator.comparingInt(
                         (Finding one) -> CAUSES_BEFORE_EFFECTS.indexOf(one.getCause()))
@@ -50,11 +50,11 @@ public final class HealthFindings {
                     .thenComparingLong(one -> -one.getPendingMillis()))
             .toList();
     Set<List<String>> seen = new HashSet<>();
-    return all.stream().filter(one -> seen.add(identity(one))).toList();
+    return all.stream().filter(one -> seen.add(deduplicationKey(one))).toList();
   }
 
   /// The names of the members at fault: one, or both ends of a link.
-  public static List<String> members(Finding finding) {
+  public static List<String> culprits(Finding finding) {
     return finding.getCause().equals(WRITES_STALLED)
         ? List.of()
         : List.of(finding.getCulprit().split(" to ", -1));
@@ -64,7 +64,7 @@ public final class HealthFindings {
   /// refuses reports both that it is cut off and that the others are unreachable. If a leader
   /// works, only the first is true: a firewall blocks the member. Otherwise the member is the
   /// survivor of a lost quorum.
-  private static Stream<Finding> credible(Health view, boolean leaderWorks) {
+  private static Stream<Finding> credibleFindings(Health view, boolean leaderWorks) {
     String disproved = leaderWorks ? MEMBER_UNREACHABLE : MEMBER_CUT_OFF;
     return view.getFindingsList().stream()
         .filter(one -> !(view.getQuorumRefuses() && one.getCause().equals(disproved)));
@@ -72,7 +72,7 @@ public final class HealthFindings {
 
   /// The key for deduplication. A member's own report that it is cut off supersedes the others'
   /// reports that it is unreachable.
-  private static List<String> identity(Finding finding) {
+  private static List<String> deduplicationKey(Finding finding) {
     String cause = finding.getCause();
     return List.of(cause.equals(MEMBER_UNREACHABLE) ? MEMBER_CUT_OFF : cause, finding.getCulprit());
   }

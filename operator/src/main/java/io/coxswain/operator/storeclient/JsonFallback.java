@@ -42,24 +42,24 @@ final class JsonFallback {
   static <Q extends Message, R extends Message> R call(
       Endpoint member, MethodDescriptor<Q, R> method, Q request, Deadline deadline)
       throws IOException {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         send(
             member,
             HttpRequest.newBuilder(uri(member, method))
                 .POST(BodyPublishers.ofString(JsonFormat.printer().print(request)))
                 .build(),
             deadline);
-    if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
-      com.google.rpc.Status.Builder no = com.google.rpc.Status.newBuilder();
-      JSON.merge(answer.body(), no);
-      throw Status.fromCodeValue(no.getCode())
-          .withDescription(no.getMessage())
+    if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+      com.google.rpc.Status.Builder error = com.google.rpc.Status.newBuilder();
+      JSON.merge(response.body(), error);
+      throw Status.fromCodeValue(error.getCode())
+          .withDescription(error.getMessage())
           .asRuntimeException();
     }
     Message prototype =
         ((PrototypeMarshaller<R>) method.getResponseMarshaller()).getMessagePrototype();
     Message.Builder read = Objects.requireNonNull(prototype).newBuilderForType();
-    JSON.merge(answer.body(), read);
+    JSON.merge(response.body(), read);
     return (R) read.build();
   }
 
@@ -97,18 +97,18 @@ final class JsonFallback {
   private static HttpResponse<String> send(Endpoint member, HttpRequest request, Deadline deadline)
       throws IOException {
     HttpClient http = connect(member);
-    CompletableFuture<HttpResponse<String>> answer =
+    CompletableFuture<HttpResponse<String>> response =
         http.sendAsync(
             request, BodyHandlers.limiting(BodyHandlers.ofString(), Channels.INBOUND_BYTES_MAX));
     try {
-      return answer.get(deadline.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS);
-    } catch (ExecutionException | TimeoutException silent) {
-      throw new IOException(silent);
+      return response.get(deadline.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      throw new IOException(failure);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new IOException(stopped);
     } finally {
-      answer.cancel(true);
+      response.cancel(true);
       http.shutdownNow();
     }
   }

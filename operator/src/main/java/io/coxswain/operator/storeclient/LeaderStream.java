@@ -12,18 +12,18 @@ import java.util.function.Consumer;
 
 /// Receives one member's stream of leader changes.
 final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
-  private final Consumer<Lead> told;
-  private final Runnable lost;
+  private final Consumer<Lead> onLeader;
+  private final Runnable onLost;
   private volatile boolean stopped;
 
-  private LeaderStream(Consumer<Lead> told, Runnable lost) {
-    this.told = told;
-    this.lost = lost;
+  private LeaderStream(Consumer<Lead> onLeader, Runnable onLost) {
+    this.onLeader = onLeader;
+    this.onLost = onLost;
   }
 
   /// @return an action that cancels the stream
-  static Runnable open(Channel member, Consumer<Lead> told, Runnable lost) {
-    LeaderStream stream = new LeaderStream(told, lost);
+  static Runnable open(Channel member, Consumer<Lead> onLeader, Runnable onLost) {
+    LeaderStream stream = new LeaderStream(onLeader, onLost);
     ClientCall<WatchLeaderRequest, WatchLeaderResponse> call =
         member.newCall(AdminGrpc.getWatchLeaderMethod(), CallOptions.DEFAULT);
     ClientCalls.asyncServerStreamingCall(call, WatchLeaderRequest.getDefaultInstance(), stream);
@@ -36,7 +36,7 @@ final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
   @Override
   public void onNext(WatchLeaderResponse notice) {
     if (!stopped) {
-      told.accept(new Lead(notice.getTerm(), new MemberId(notice.getLeaderId())));
+      onLeader.accept(new Lead(notice.getTerm(), new MemberId(notice.getLeaderId())));
     }
   }
 
@@ -48,7 +48,7 @@ final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
   @Override
   public void onCompleted() {
     if (!stopped) {
-      lost.run();
+      onLost.run();
     }
   }
 }

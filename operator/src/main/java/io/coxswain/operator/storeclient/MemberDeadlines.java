@@ -13,14 +13,14 @@ import java.time.Duration;
 ///     round of the leader
 /// @param change the timeout of a request that waits for a quorum's fsync, and possibly for an
 ///     election
-/// @param afterTheLeader how long to wait for other members once the leader has responded
-public record MemberDeadlines(Duration query, Duration change, Duration afterTheLeader) {
+/// @param followerGrace how long to wait for other members once the leader has responded
+public record MemberDeadlines(Duration query, Duration change, Duration followerGrace) {
   /// The timeouts inside Kubernetes, for an election timeout of up to one second.
   public static final MemberDeadlines IN_CLUSTER =
       new MemberDeadlines(Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofMillis(500));
 
   /// The timeouts for a port forward from a user's machine.
-  public static final MemberDeadlines PORT_FORWARD = all(Duration.ofSeconds(10));
+  public static final MemberDeadlines PORT_FORWARD = uniform(Duration.ofSeconds(10));
 
   /// The keepalive timeout: twice the longest supported round trip. It is fixed because connections
   /// outlive changes of the election timeout.
@@ -33,20 +33,20 @@ public record MemberDeadlines(Duration query, Duration change, Duration afterThe
   private static final long ELECTION_MILLIS_MAX = 15_000;
 
   /// The same deadline for everything.
-  public static MemberDeadlines all(Duration deadline) {
+  public static MemberDeadlines uniform(Duration deadline) {
     return new MemberDeadlines(deadline, deadline, deadline);
   }
 
   /// These deadlines for a cluster with this election timeout.
   ///
   /// @param electionMillis 0 if it is not known
-  public MemberDeadlines following(long electionMillis) {
+  public MemberDeadlines forElectionTimeout(long electionMillis) {
     long more =
         Math.clamp(electionMillis, USUAL_ELECTION_MILLIS, ELECTION_MILLIS_MAX)
             - USUAL_ELECTION_MILLIS;
     return new MemberDeadlines(
         query.plusMillis(2 * more),
         change.plusMillis(2 * more),
-        afterTheLeader.plusMillis(more / 2));
+        followerGrace.plusMillis(more / 2));
   }
 }

@@ -25,7 +25,7 @@ public record MemberHealth(Health reported, Duration uptime) {
   }
 
   /// Whether a finding about this member is likely to end when it has connected and caught up.
-  public boolean startExplains(Finding finding) {
+  public boolean isExplainedByStartup(Finding finding) {
     return uptime.compareTo(START_EFFECTS_MAX) < 0
         && uptime.minusMillis(finding.getPendingMillis()).compareTo(START) < 0;
   }

@@ -145,10 +145,10 @@ public record MemberReport(
 
     /// The member's name, or its ID if it has never started.
     public String label() {
-      return started() ? name : memberId.toString();
+      return hasStarted() ? name : memberId.toString();
     }
 
-    public boolean isIn(String siteName) {
+    public boolean isInSite(String siteName) {
       return site.getName().equals(siteName);
     }
 
@@ -158,7 +158,7 @@ public record MemberReport(
     }
 
     /// Whether the member has ever started and published its name through Raft.
-    public boolean started() {
+    public boolean hasStarted() {
       return !name.isEmpty();
     }
   }

@@ -16,11 +16,11 @@ import javax.net.ssl.X509TrustManager;
 /// lists, so the certificate is checked against the name of the cluster's Service instead.
 final class MemberTls extends X509ExtendedTrustManager {
 
-  private final X509TrustManager path;
+  private final X509TrustManager chainVerifier;
   private final String serverName;
 
-  private MemberTls(X509TrustManager path, String serverName) {
-    this.path = path;
+  private MemberTls(X509TrustManager chainVerifier, String serverName) {
+    this.chainVerifier = chainVerifier;
     this.serverName = serverName;
   }
 
@@ -51,7 +51,7 @@ final class MemberTls extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    path.checkServerTrusted(chain, authType);
+    chainVerifier.checkServerTrusted(chain, authType);
     if (!HostNames.coversHost(chain[0], serverName)) {
       throw new CertificateException("the member's certificate is not valid for " + serverName);
     }
@@ -77,6 +77,6 @@ final class MemberTls extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return path.getAcceptedIssuers();
+    return chainVerifier.getAcceptedIssuers();
   }
 }

@@ -35,12 +35,12 @@ public record Permission(Access access, ByteString key, ByteString rangeEnd) {
   }
 
   /// Returns a permission for the same range that also allows `other`.
-  public Permission and(Access other) {
+  public Permission withAddedAccess(Access other) {
     return new Permission(access == other ? access : Access.READ_WRITE, key, rangeEnd);
   }
 
   /// Whether both cover the same key range. A role has at most one permission per range.
-  public boolean hasKeysOf(Permission other) {
+  public boolean hasSameRange(Permission other) {
     return key.equals(other.key) && rangeEnd.equals(other.rangeEnd);
   }
 

@@ -13,18 +13,18 @@ public interface StoreAdmin extends AutoCloseable {
   /// The same client with deadlines for a cluster that has this election timeout. Both share their connections, so close only this one.
   ///
   /// @param electionMillis 0 if it is not known
-  StoreAdmin following(long electionMillis);
+  StoreAdmin forElectionTimeout(long electionMillis);
 
   /// Fetches the member's report on itself and its peers.
   Answer<MemberReport> describe(Endpoint member);
 
   /// Performs a linearizable read on the member, which proves that its leader still has a quorum.
-  Answer<ReadProof> confirm(Endpoint member);
+  Answer<ReadProof> confirmLeader(Endpoint member);
 
   /// [#describe] at the peer port of a member that has a site.
   Answer<MemberReport> describePeer(Endpoint member);
 
-  /// A linearizable read of the sites' record. It proves the same as [#confirm], and a tie-breaker serves it too.
+  /// A linearizable read of the sites' record. It proves the same as [#confirmLeader], and a tie-breaker serves it too.
   Answer<ReadCoordinationResponse> readSites(Endpoint member);
 
   /// Replaces the sites' record if its version is current, and returns the new version.
@@ -33,11 +33,11 @@ public interface StoreAdmin extends AutoCloseable {
   /// Watches the member's view of the leader, until the watch is cancelled or the connection is
   /// lost. It does not block.
   ///
-  /// @param told called with the current leader and after every change; it runs on a shared thread
+  /// @param onLeader called with the current leader and after every change; it runs on a shared thread
   ///     and must not block
-  /// @param lost called once if the connection is lost or cannot be established
+  /// @param onLost called once if the connection is lost or cannot be established
   /// @return an action that cancels the watch
-  Runnable watchLeader(Endpoint member, Consumer<Lead> told, Runnable lost);
+  Runnable watchLeader(Endpoint member, Consumer<Lead> onLeader, Runnable onLost);
 
   /// Changes the membership if its index is still the expected one and the leader's safety checks
   /// pass. Returns the new member list. After [Answer.Unreachable] the change may have been
@@ -65,14 +65,14 @@ public interface StoreAdmin extends AutoCloseable {
   void drainClients(Endpoint member);
 
   /// All users and roles.
-  Answer<AuthState> auth(Endpoint member);
+  Answer<AuthState> describeAuth(Endpoint member);
 
   /// Changes users or roles, and returns the change. After [Answer.Unreachable] it may have been
   /// applied.
   Answer<AuthChange> change(Endpoint member, AuthChange change);
 
   /// All tenants.
-  Answer<List<Tenant>> tenants(Endpoint member);
+  Answer<List<Tenant>> listTenants(Endpoint member);
 
   /// Changes a tenant, and returns the change. After [Answer.Unreachable] it may have been applied.
   Answer<TenantChange> change(Endpoint member, TenantChange change);

@@ -36,7 +36,7 @@ public record Tuning(
   /// @param epoch the timing epoch that the change would start
   public record Proposal(
       int heartbeatMillis, int electionMillis, String binding, String reason, long epoch) {
-    public boolean sameBeat(Timing timing) {
+    public boolean hasSameTimeouts(Timing timing) {
       return heartbeatMillis == timing.heartbeatMillis()
           && electionMillis == timing.electionMillis();
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Converts assessments from their protocol messages. Text and lists are truncated to the CRD's
 /// limits, because the API server would otherwise reject the whole status.
 final class TuningWire {
-  private static final int WORD_MAX = 64;
+  private static final int LABEL_MAX = 64;
   private static final int CULPRIT_MAX = 140;
   private static final int REASON_MAX = 512;
   private static final int MESSAGE_MAX = 1024;
@@ -59,8 +59,8 @@ final class TuningWire {
             new Tuning.Proposal(
                 (int) wire.getHeartbeatMillis(),
                 (int) wire.getElectionMillis(),
-                Wire.cut(wire.getBinding(), WORD_MAX),
-                Wire.cut(wire.getReason(), REASON_MAX),
+                Wire.truncate(wire.getBinding(), LABEL_MAX),
+                Wire.truncate(wire.getReason(), REASON_MAX),
                 wire.getEpoch()));
   }
 
@@ -75,11 +75,11 @@ final class TuningWire {
 
   static Tuning.Finding finding(Finding wire) {
     return new Tuning.Finding(
-        Wire.cut(wire.getCause(), WORD_MAX),
-        Wire.cut(wire.getCulprit(), CULPRIT_MAX),
+        Wire.truncate(wire.getCause(), LABEL_MAX),
+        Wire.truncate(wire.getCulprit(), CULPRIT_MAX),
         wire.getHarmful(),
         Instant.ofEpochMilli(wire.getSinceUnixMillis()),
-        Wire.cut(
+        Wire.truncate(
             "%s. Action taken: %s. Remedy: %s"
                 .formatted(wire.getEvidence(), wire.getAction(), wire.getRemedy()),
             MESSAGE_MAX));

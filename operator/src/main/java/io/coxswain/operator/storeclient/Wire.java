@@ -36,7 +36,7 @@ final class Wire {
   private static final int VERSION_CHARACTERS_MAX = 64;
 
   /// The prefix of the store's error messages, as in etcd.
-  private static final String STORE = "etcdserver: ";
+  private static final String ERROR_PREFIX = "etcdserver: ";
 
   private Wire() {}
 
@@ -45,14 +45,14 @@ final class Wire {
         new MemberId(response.getIdentity().getClusterId()),
         new MemberId(response.getIdentity().getMemberId()),
         response.getIdentity().getName(),
-        cut(response.getIdentity().getVersion(), VERSION_CHARACTERS_MAX),
+        truncate(response.getIdentity().getVersion(), VERSION_CHARACTERS_MAX),
         new MemberReport.FeatureLevel(
             Math.max(1, response.getIdentity().getFeatureLevel()),
             Math.max(1, response.getIdentity().getClusterFeatureLevel())),
         raft(response.getRaft()),
         response.getLinksList().stream().map(Wire::link).toList(),
-        figure(response.getDisk().getFsyncP99Nanos()),
-        figure(response.getPause().getP99Nanos()),
+        nonNegative(response.getDisk().getFsyncP99Nanos()),
+        nonNegative(response.getPause().getP99Nanos()),
         response.hasAssessment()
             ? Optional.of(TuningWire.tuning(response.getAssessment()))
             : Optional.empty(),
@@ -87,11 +87,11 @@ final class Wire {
             : Optional.empty(),
         space.getDiskIsLow(),
         new MemberReport.Part(space.getKeysBytes(), space.getKeysBytesMax()),
-        alarmed(space, AlarmType.NOSPACE),
-        alarmed(space, AlarmType.CORRUPT));
+        membersWithAlarm(space, AlarmType.NOSPACE),
+        membersWithAlarm(space, AlarmType.CORRUPT));
   }
 
-  private static List<MemberId> alarmed(SpaceStatus space, AlarmType type) {
+  private static List<MemberId> membersWithAlarm(SpaceStatus space, AlarmType type) {
     return space.getAlarmsList().stream()
         .filter(alarm -> alarm.getAlarm() == type)
         .map(alarm -> new MemberId(alarm.getMemberID()))
@@ -140,19 +140,19 @@ final class Wire {
     return new MemberReport.Link(
         new MemberId(link.getMemberId()),
         link.getConnected(),
-        figure(link.getSamples()),
-        figure(link.getRttP50Nanos()),
-        figure(link.getRttP99Nanos()));
+        nonNegative(link.getSamples()),
+        nonNegative(link.getRttP50Nanos()),
+        nonNegative(link.getRttP99Nanos()));
   }
 
   /// Treats an invalid negative count or duration as 0, so that the rest of the report stays
   /// usable.
-  private static long figure(long measured) {
+  private static long nonNegative(long measured) {
     return Math.max(0, measured);
   }
 
-  static String cut(String told, int charactersMax) {
-    return told.length() <= charactersMax ? told : told.substring(0, charactersMax);
+  static String truncate(String text, int charactersMax) {
+    return text.length() <= charactersMax ? text : text.substring(0, charactersMax);
   }
 
   private static MemberReport.TimingInForce timing(TimingStatus timing) {
@@ -165,7 +165,7 @@ final class Wire {
             .map(one ->
                 new MemberReport.Acknowledgement(new MemberId(one.getMemberId()), one.getEpoch()))
             .toList(),
-        figure(timing.getContactGap().getP999Nanos()));
+        nonNegative(timing.getContactGap().getP999Nanos()));
   }
 
   static MemberReport.Membership membership(MembershipStatus membership) {
@@ -242,25 +242,26 @@ final class Wire {
   }
 
   /// Whether the connection was accepted and then closed without an error message from the member.
-  static boolean isHangUp(Status status) {
+  static boolean isConnectionDropped(Status status) {
     return status.getCode() == Status.Code.UNAVAILABLE
-        && said(status).isEmpty()
+        && serverMessage(status).isEmpty()
         && !(status.getCause() instanceof ConnectException);
   }
 
   /// The member's own error message, or empty if gRPC or a proxy generated the status.
-  private static Optional<String> said(Status status) {
+  private static Optional<String> serverMessage(Status status) {
     return Optional.ofNullable(status.getDescription())
-        .filter(said -> !said.isBlank())
-        .filter(said -> said.startsWith(STORE) || !madeUp(status.getCode()));
+        .filter(message -> !message.isBlank())
+        .filter(
+            message -> message.startsWith(ERROR_PREFIX) || !mayComeFromTransport(status.getCode()));
   }
 
   /// Describes the failure for users.
   private static String describe(Status status) {
-    return said(status).orElseGet(() -> inOurWords(status));
+    return serverMessage(status).orElseGet(() -> genericMessage(status));
   }
 
-  private static String inOurWords(Status status) {
+  private static String genericMessage(Status status) {
     return switch (status.getCode()) {
       case DEADLINE_EXCEEDED -> "the request timed out";
       case CANCELLED -> "the request was cancelled";
@@ -270,7 +271,7 @@ final class Wire {
           "the request was denied, possibly by a proxy between the operator and the member";
       case INTERNAL -> "the connection broke during the response";
       case UNKNOWN -> "the request failed; check the member's logs";
-      case UNAVAILABLE -> broken(status.getCause());
+      case UNAVAILABLE -> describeConnectionFailure(status.getCause());
       case OK,
           FAILED_PRECONDITION,
           ABORTED,
@@ -284,7 +285,7 @@ final class Wire {
   }
 
   /// Whether gRPC itself can generate this code, for a connection failure or a proxy's error page.
-  private static boolean madeUp(Status.Code code) {
+  private static boolean mayComeFromTransport(Status.Code code) {
     return switch (code) {
       case OK,
           CANCELLED,
@@ -308,7 +309,7 @@ final class Wire {
     };
   }
 
-  private static String broken(@Nullable Throwable cause) {
+  private static String describeConnectionFailure(@Nullable Throwable cause) {
     for (Throwable inner = cause; inner != null; inner = inner.getCause()) {
       if (inner instanceof UnknownHostException) {
         return "its host name does not resolve";

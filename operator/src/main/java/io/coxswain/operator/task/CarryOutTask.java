@@ -18,7 +18,7 @@ import java.util.Optional;
 /// deadline. Its start is recorded in its status before it changes the cluster.
 public final class CarryOutTask implements Rule {
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return current(situation)
         .flatMap(task ->
             switch (verdict(situation, task)) {
@@ -35,25 +35,25 @@ public final class CarryOutTask implements Rule {
 
   /// The desired status of each unfinished task after a reconcile.
   ///
-  /// @param told the decision to report on the current task: its own step or wait, or whatever
+  /// @param decision the decision to report on the current task: its own step or wait, or whatever
   ///     preempts it. Other tasks report their own wait, or that they are queued.
-  public static List<TaskAnswer> answers(Situation situation, Decision told) {
+  public static List<TaskAnswer> statuses(Situation situation, Decision decision) {
     Optional<TaskView> current = current(situation);
     return situation.view().tasks().orElse(List.of()).stream()
-        .filter(task -> !begins(told, task))
+        .filter(task -> !begins(decision, task))
         .map(task ->
-            answer(
+            status(
                 situation,
                 task,
                 current.equals(Optional.of(task)),
                 current
                     .filter(first -> !first.equals(task))
                     .map(first -> "waiting for StoreTask %s to finish".formatted(first.name()))
-                    .orElseGet(told::text)))
+                    .orElseGet(decision::text)))
         .toList();
   }
 
-  private static TaskAnswer answer(
+  private static TaskAnswer status(
       Situation situation, TaskView task, boolean isCurrent, String waitsFor) {
     Begun begun = task.status().begun();
     Phase phase = begun == null ? Phase.WAITING : Phase.RUNNING;
@@ -74,7 +74,7 @@ public final class CarryOutTask implements Rule {
   private static Optional<TaskView> current(Situation situation) {
     List<TaskView> tasks = situation.view().tasks().orElse(List.of());
     return tasks.stream()
-        .filter(task -> goesFirst(situation, task))
+        .filter(task -> hasPriority(situation, task))
         .findFirst()
         .or(() -> tasks.stream().filter(task -> task.status().begun() != null).findFirst())
         .or(() ->
@@ -93,7 +93,7 @@ public final class CarryOutTask implements Rule {
   }
 
   /// A running task may be waiting for the turn or the voters of a lost site, so it must not hold up the tasks that end that wait.
-  private static boolean goesFirst(Situation situation, TaskView task) {
+  private static boolean hasPriority(Situation situation, TaskView task) {
     if (task.spec().endTurn() == null && task.spec().giveUpSite() == null) {
       return false;
     }
@@ -102,7 +102,7 @@ public final class CarryOutTask implements Rule {
         || verdict instanceof TaskVerdict.Next(Decision.Act _);
   }
 
-  private static boolean isLate(ClusterView view, TaskView task) {
+  private static boolean isPastDeadline(ClusterView view, TaskView task) {
     return !view.now().isBefore(task.deadline());
   }
 
@@ -116,25 +116,26 @@ public final class CarryOutTask implements Rule {
     ClusterView view = situation.view();
     TaskVerdict verdict =
         begun == null
-            ? SucceededTasks.repetition(view, task)
+            ? SucceededTasks.checkNotRepeated(view, task)
                 .map(TaskVerdict::reject)
                 .orElseGet(() -> act.begin(situation))
-            : act.goOn(situation, begun);
+            : act.advance(situation, begun);
     // A finished task is not read again, so it is recorded before its status says so.
     if (begun != null
         && verdict instanceof TaskVerdict.End(Phase last, String _)
         && last == Phase.SUCCEEDED) {
       return SucceededTasks.record(view, task, begun)
-          .filter(record -> !isLate(view, task) || Refusals.last(view, record.step()).isEmpty())
+          .filter(record ->
+              !isPastDeadline(view, task) || Refusals.lastReason(view, record.step()).isEmpty())
           .<TaskVerdict>map(TaskVerdict.Next::new)
           .orElse(verdict);
     }
-    return isLate(view, task) && !(verdict instanceof TaskVerdict.End)
-        ? new TaskVerdict.End(unfinished, late(task))
+    return isPastDeadline(view, task) && !(verdict instanceof TaskVerdict.End)
+        ? new TaskVerdict.End(unfinished, deadlineMessage(task))
         : verdict;
   }
 
-  private static String late(TaskView task) {
+  private static String deadlineMessage(TaskView task) {
     return "the task %s within %d s; its last status was: %s"
         .formatted(
             task.status().begun() == null ? "did not start" : "started but did not finish",

@@ -9,7 +9,7 @@ import java.util.Optional;
 record EndTurnTask(String site) implements SiteTask {
   @Override
   public Optional<String> objection(Situation situation, SiteRecord record) {
-    return SiteTask.unlessOtherSite(situation.view(), record, site)
+    return SiteTask.checkIsOtherSite(situation.view(), record, site)
         .or(() ->
             Optional.of("site %s does not have the turn".formatted(site))
                 .filter(_ -> record.withoutTurnOf(site).equals(record)));

@@ -19,17 +19,17 @@ import java.util.Optional;
 
 /// Requests one attempt to switch over from etcd. The importer completes the attempt even if the
 /// operator stops or the task is deleted.
-record FinishImportTask(String uid, StoreTaskSpec.FinishImport asked) implements TaskAct {
+record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
-    if (!Imports.isFollowing(view)) {
+    if (!Imports.isImporting(view)) {
       return TaskVerdict.reject("the cluster is not importing from etcd");
     }
-    if (!Imports.isWell(view)) {
+    if (!Imports.isHealthy(view)) {
       return TaskVerdict.hold(Imports.describe(view));
     }
-    int needed = Boolean.TRUE.equals(asked.allowFewerMembers()) ? 1 : view.spec().wantedReplicas();
+    int needed = Boolean.TRUE.equals(spec.allowFewerMembers()) ? 1 : view.spec().wantedReplicas();
     return situation.health().filter(health -> health.healthyCount() >= needed).isEmpty()
         ? TaskVerdict.hold("the switchover is waiting for %d healthy voters".formatted(needed))
         : new TaskVerdict.Begin(
@@ -38,9 +38,9 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport asked) implements
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
-    if (Imports.isOpen(view)) {
+    if (Imports.hasSwitchedOver(view)) {
       return new TaskVerdict.End(
           Phase.SUCCEEDED,
           Optional.ofNullable(view.status().imported()).map(ImportStatus::message).orElse(""));
@@ -53,11 +53,11 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport asked) implements
     if (attempt.filter(last -> last.getStep() == Switch.Step.FAILED).isPresent()) {
       return new TaskVerdict.End(Phase.FAILED, attempt.get().getMessage());
     }
-    if (!Imports.isWell(view)) {
+    if (!Imports.isHealthy(view)) {
       return TaskVerdict.hold(Imports.describe(view));
     }
     return view.helpers()
-        .staying(AuxiliaryPod.IMPORT)
+        .activePod(AuxiliaryPod.IMPORT)
         .flatMap(importer -> importer.pod().address())
         .filter(_ -> attempt.isEmpty())
         .<TaskVerdict>map(address ->

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 record GiveUpSiteTask(String site) implements SiteTask {
   @Override
   public Optional<String> objection(Situation situation, SiteRecord record) {
-    return SiteTask.unlessOtherSite(situation.view(), record, site)
-        .or(() -> isMarked(record) ? Optional.empty() : alive(situation));
+    return SiteTask.checkIsOtherSite(situation.view(), record, site)
+        .or(() -> isMarked(record) ? Optional.empty() : objectionIfAlive(situation));
   }
 
   @Override
   public TaskVerdict next(Situation situation, SiteRecord record) {
     if (!isMarked(record)) {
-      return alive(situation)
+      return objectionIfAlive(situation)
           .<TaskVerdict>map(why -> new TaskVerdict.End(Phase.FAILED, why))
           .orElseGet(() -> SiteTask.write(marked(record), "giving up site " + site));
     }
@@ -55,7 +55,7 @@ record GiveUpSiteTask(String site) implements SiteTask {
         .withoutTurnOf(site);
   }
 
-  private Optional<String> alive(Situation situation) {
+  private Optional<String> objectionIfAlive(Situation situation) {
     return members(situation)
         .filter(member -> situation.isHealthy(member))
         .findFirst()
@@ -87,6 +87,6 @@ record GiveUpSiteTask(String site) implements SiteTask {
   }
 
   private Stream<MemberReport.Listed> members(Situation situation) {
-    return situation.view().membersElsewhere().stream().filter(member -> member.isIn(site));
+    return situation.view().membersElsewhere().stream().filter(member -> member.isInSite(site));
   }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /// Transfers leadership, but only within the Raft term in which the task started. In a later term
 /// an election has already happened, and another transfer would repeat the request.
-record MoveLeaderTask(MoveLeader asked) implements TaskAct {
+record MoveLeaderTask(MoveLeader spec) implements TaskAct {
   private static final String NO_LEADER =
       "the leader transfer is waiting for the cluster to have a confirmed leader";
 
@@ -31,11 +31,12 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
       return TaskVerdict.hold(NO_LEADER);
     }
     Optional<TaskVerdict> obstacle =
-        Optional.ofNullable(asked.to()).flatMap(to -> obstacle(situation, leader.get(), to));
+        Optional.ofNullable(spec.to()).flatMap(to -> obstacle(situation, leader.get(), to));
     return obstacle.orElseGet(() ->
-        LeaderTransfer.heir(situation, other -> fits(situation, leader.get(), other))
-            .map(heir -> begin(situation, leader.get(), heir))
-            .orElseGet(() -> withoutHeir(situation)));
+        LeaderTransfer.localSuccessor(
+                situation, other -> isCandidate(situation, leader.get(), other))
+            .map(successor -> begin(situation, leader.get(), successor))
+            .orElseGet(() -> withoutSuccessor(situation)));
   }
 
   /// The task's result if the named member is unknown, already leads or would not keep leadership;
@@ -43,7 +44,7 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
   private static Optional<TaskVerdict> obstacle(Situation situation, LeaderView leader, String to) {
     MemberReport.Listed member = situation.members().get(to);
     if (member == null) {
-      return TaskAct.stranger(situation, to);
+      return TaskAct.rejectIfNotMember(situation, to);
     }
     if (leader.pod().equals(to)) {
       return Optional.of(new TaskVerdict.End(Phase.SUCCEEDED, to + " is already the leader"));
@@ -52,42 +53,43 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
         .map(objection ->
             TaskVerdict.reject(
                 "%s, so the operator would transfer leadership away from it again; name another member, or %s"
-                    .formatted(objection.against(to), objection.remedy())));
+                    .formatted(objection.describe(to), objection.remedy())));
   }
 
-  private boolean fits(Situation situation, LeaderView leader, MemberId other) {
-    boolean goes =
+  private boolean isCandidate(Situation situation, LeaderView leader, MemberId other) {
+    boolean beingRemoved =
         Removals.of(situation.view())
             .filter(leaving -> leaving.memberId().equals(other.toString()))
             .isPresent();
-    boolean meant =
-        asked.to() == null
+    boolean matchesRequest =
+        spec.to() == null
             ? LeaderChoice.reasonToMove(situation, situation.podOf(other), leader.pod()).isEmpty()
-            : situation.podOf(other).equals(asked.to());
-    return meant && !goes && !leader.report().memberId().equals(other);
+            : situation.podOf(other).equals(spec.to());
+    return matchesRequest && !beingRemoved && !leader.report().memberId().equals(other);
   }
 
-  private static TaskVerdict begin(Situation situation, LeaderView leader, MemberId heir) {
+  private static TaskVerdict begin(Situation situation, LeaderView leader, MemberId successor) {
     return new TaskVerdict.Begin(
         StoreTaskStatusBegunBuilder.builder()
             .at(Operations.timestamp(situation.view().now()))
-            .memberId(heir.toString())
+            .memberId(successor.toString())
             .term(leader.report().raft().term())
             .build(),
-        "transferring leadership from %s to %s".formatted(leader.pod(), situation.podOf(heir)));
+        "transferring leadership from %s to %s"
+            .formatted(leader.pod(), situation.podOf(successor)));
   }
 
-  private TaskVerdict withoutHeir(Situation situation) {
+  private TaskVerdict withoutSuccessor(Situation situation) {
     if (situation.health().orElseThrow().voterCount() == 1) {
       return TaskVerdict.reject("there is no other voter; set spec.replicas to 3 first");
     }
     return TaskVerdict.hold(
         "waiting for %s to be a healthy voter that is not being removed"
-            .formatted(Objects.requireNonNullElse(asked.to(), "another member")));
+            .formatted(Objects.requireNonNullElse(spec.to(), "another member")));
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     Optional<LeaderView> leader = situation.view().confirmedLeader();
     if (leader.isEmpty()) {
       return TaskVerdict.hold(NO_LEADER);
@@ -103,14 +105,15 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
           "%s was elected in the meantime; to transfer leadership to another member, create a new StoreTask"
               .formatted(leader.get().pod()));
     }
-    return LeaderTransfer.heir(situation, other -> other.toString().equals(begun.memberId()))
-        .<TaskVerdict>map(heir ->
+    return LeaderTransfer.localSuccessor(
+            situation, other -> other.toString().equals(begun.memberId()))
+        .<TaskVerdict>map(successor ->
             new TaskVerdict.Next(
                 new Decision.Act(
-                    new Step.MoveLeader(situation.podOf(heir), heir),
+                    new Step.MoveLeader(situation.podOf(successor), successor),
                     Reason.TASK_IN_PROGRESS,
                     "transferring leadership from %s to %s, as requested by a StoreTask"
-                        .formatted(leader.get().pod(), situation.podOf(heir)))))
-        .orElseGet(() -> withoutHeir(situation));
+                        .formatted(leader.get().pod(), situation.podOf(successor)))))
+        .orElseGet(() -> withoutSuccessor(situation));
   }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// Requests a promotion from the replicator. A replicator that has restarted gets the request again, unless the cluster has been promoted
 /// since the task started: the other site may have taken over again in the meantime.
-record PromoteTask(String uid, StoreTaskSpec.Promote asked) implements TaskAct {
+record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
@@ -40,20 +40,20 @@ record PromoteTask(String uid, StoreTaskSpec.Promote asked) implements TaskAct {
                     .at(Operations.timestamp(view.now()))
                     .promotionIndex(promotionIndex(report))
                     .build(),
-                asked.forces()
+                spec.forces()
                     ? "promoting this cluster by force"
                     : "switching over to this cluster"))
         .orElseGet(() -> awaitReplicator(view));
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
     ReplicatorReport report = report(view).orElse(null);
     if (report == null) {
       return awaitReplicator(view);
     }
-    if (report.getLastRequest().getName().equals(request())) {
+    if (report.getLastRequest().getName().equals(requestName())) {
       return progress(report.getLastRequest());
     }
     if (!Objects.equals(begun.promotionIndex(), promotionIndex(report))) {
@@ -65,24 +65,24 @@ record PromoteTask(String uid, StoreTaskSpec.Promote asked) implements TaskAct {
               "the cluster was promoted; status.standby.role gives its current role");
     }
     return view.helpers()
-        .staying(AuxiliaryPod.REPLICATOR)
+        .activePod(AuxiliaryPod.REPLICATOR)
         .flatMap(replicator -> replicator.pod().address())
         .<TaskVerdict>map(address ->
             new TaskVerdict.Next(
                 new Decision.Act(
-                    new Step.OrderSwitch(address, request()),
+                    new Step.OrderSwitch(address, requestName()),
                     Reason.TASK_IN_PROGRESS,
                     "requesting the promotion from the replicator")))
         .orElseGet(() -> awaitReplicator(view));
   }
 
   /// The request's name, whose prefix tells the replicator the kind of promotion.
-  private String request() {
-    return (asked.forces() ? "force-" : "switch-") + uid;
+  private String requestName() {
+    return (spec.forces() ? "force-" : "switch-") + uid;
   }
 
   private static TaskVerdict progress(PromotionRequest request) {
-    String message = Standbys.inSpecTerms(request.getMessage());
+    String message = Standbys.replaceFlagsWithSpecFields(request.getMessage());
     return switch (request.getState()) {
       case SUCCEEDED -> new TaskVerdict.End(Phase.SUCCEEDED, message);
       case FAILED -> new TaskVerdict.End(Phase.FAILED, message);
@@ -104,6 +104,6 @@ record PromoteTask(String uid, StoreTaskSpec.Promote asked) implements TaskAct {
     return TaskVerdict.hold(
         Standbys.report(view)
             .map(_ -> "the replicator has not reached the members yet; see its logs")
-            .orElseGet(() -> Standbys.silence(view)));
+            .orElseGet(() -> Standbys.unavailableMessage(view)));
   }
 }

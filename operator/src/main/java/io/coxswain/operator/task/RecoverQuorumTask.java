@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /// with the most up-to-date log. The responding members must be too few for a quorum. Every
 /// unresponsive voter must be known not to serve, because it could otherwise serve clients
 /// alongside the survivor.
-record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
+record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
   /// A healthy member responds within this time after it starts.
   private static final Duration START_MAX = Duration.ofMinutes(1);
 
@@ -51,19 +51,19 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
-    Optional<String> leading = leading(view);
+    Optional<String> leading = describeLeader(view);
     if (leading.isPresent()) {
       return TaskVerdict.reject(leading.get() + ", so no recovery is needed");
     }
-    Map<String, MemberReport> answering = answering(view);
+    Map<String, MemberReport> responding = respondingMembers(view);
     Optional<Map.Entry<String, MemberReport>> survivor =
-        answering.entrySet().stream()
-            .filter(one -> asked.survivor() == null || asked.survivor().equals(one.getKey()))
+        responding.entrySet().stream()
+            .filter(one -> spec.survivor() == null || spec.survivor().equals(one.getKey()))
             .max(LONGEST_LOG);
     if (survivor.isEmpty()) {
       return TaskVerdict.hold(
           "waiting for %s to respond, because the recovery needs a survivor"
-              .formatted(Objects.requireNonNullElse(asked.survivor(), "at least one member")));
+              .formatted(Objects.requireNonNullElse(spec.survivor(), "at least one member")));
     }
     String pod = survivor.get().getKey();
     MemberReport report = survivor.get().getValue();
@@ -73,13 +73,13 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
             .distinct()
             .sorted()
             .toList();
-    if (!Objects.requireNonNullElse(asked.abandonSites(), List.of()).containsAll(otherSites)) {
+    if (!Objects.requireNonNullElse(spec.abandonSites(), List.of()).containsAll(otherSites)) {
       return TaskVerdict.reject(
           "the other sites may only be cut off, and a recovery would then create a second cluster;"
               + " once their members are stopped permanently, set recoverQuorum.abandonSites to "
               + otherSites);
     }
-    return obstacle(view, answering, report)
+    return obstacle(view, responding, report)
         .map(TaskVerdict::hold)
         .orElseGet(() ->
             new TaskVerdict.Begin(
@@ -93,7 +93,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
     String pod =
         Optional.ofNullable(begun.pods()).stream()
@@ -113,24 +113,27 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
               "the cluster was recovered from %s with the new cluster ID %s; writes that only the other members had are lost"
                   .formatted(pod, view.status().clusterId()));
     }
-    Optional<String> leading = leading(view);
+    Optional<String> leading = describeLeader(view);
     if (leading.isPresent()) {
       return new TaskVerdict.End(
           Phase.FAILED,
           leading.get() + " again, so the recovery was abandoned and no data was lost");
     }
-    Map<String, MemberReport> answering = answering(view);
-    MemberReport report = answering.get(pod);
+    Map<String, MemberReport> responding = respondingMembers(view);
+    MemberReport report = responding.get(pod);
     return report == null
         ? TaskVerdict.hold(pod + " was chosen as the survivor but has stopped responding")
-        : obstacle(view, answering, report)
+        : obstacle(view, responding, report)
             .map(TaskVerdict::hold)
             .orElseGet(() ->
                 new TaskVerdict.Next(
                     new Decision.Act(
                         new Step.BeginRecovery(
                             new RecoveryStatus(
-                                report.clusterId().toString(), pod, begun.at(), others(view, pod))),
+                                report.clusterId().toString(),
+                                pod,
+                                begun.at(),
+                                otherRunningPods(view, pod))),
                         Reason.RECOVERING_QUORUM,
                         "recovering from the survivor %s because cluster %s has lost its quorum"
                             .formatted(pod, report.clusterId()))));
@@ -141,23 +144,23 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
         .filter(member ->
             view.site().isPresent()
                 && !member.site().getName().isEmpty()
-                && !member.isIn(Sites.name(view)));
+                && !member.isInSite(Sites.name(view)));
   }
 
-  private static Map<String, String> others(ClusterView view, String survivor) {
+  private static Map<String, String> otherRunningPods(ClusterView view, String survivor) {
     return view.pods().values().stream()
         .filter(pod -> pod.running() && !pod.name().equals(survivor))
         .collect(Collectors.toMap(PodView::name, PodView::uid));
   }
 
-  private static Optional<String> leading(ClusterView view) {
+  private static Optional<String> describeLeader(ClusterView view) {
     return view.confirmedLeader()
         .map(LeaderView::pod)
         .map(leader -> leader + " is the leader and has a quorum");
   }
 
   /// The responding members that belong to this cluster and have its data, by pod.
-  private static Map<String, MemberReport> answering(ClusterView view) {
+  private static Map<String, MemberReport> respondingMembers(ClusterView view) {
     String known = view.status().clusterId();
     return view.pods().keySet().stream()
         .filter(pod ->
@@ -171,14 +174,14 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
   /// A newly added member has neither the data nor the member list yet.
   private static boolean hasJoined(MemberReport report) {
     return report.membership().members().stream()
-        .anyMatch(member -> member.memberId().equals(report.memberId()) && member.started());
+        .anyMatch(member -> member.memberId().equals(report.memberId()) && member.hasStarted());
   }
 
   /// Why the recovery must wait; empty if it may start.
   ///
   /// @param survivor the survivor's report, which supplies the list of voters
   private static Optional<String> obstacle(
-      ClusterView view, Map<String, MemberReport> answering, MemberReport survivor) {
+      ClusterView view, Map<String, MemberReport> responding, MemberReport survivor) {
     List<MemberReport.Listed> voters =
         survivor.membership().members().stream().filter(member -> !member.learner()).toList();
     List<MemberReport.Listed> abandoned = inOtherSites(view, survivor).toList();
@@ -195,29 +198,29 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
         voters.stream()
             .filter(voter -> !abandoned.contains(voter))
             .map(voter -> view.podOf(voter).orElseGet(() -> String.join(",", voter.peerUrls())))
-            .filter(pod -> !answering.containsKey(pod))
+            .filter(pod -> !responding.containsKey(pod))
             .toList();
-    long heard =
+    long respondingVoters =
         voters.stream().filter(voter -> !abandoned.contains(voter)).count() - silent.size();
-    if (heard >= QuorumMath.quorum(voters.size())) {
+    if (respondingVoters >= QuorumMath.quorum(voters.size())) {
       return Optional.of(
           "%d of %d voters respond, which is enough for a quorum without a recovery"
-              .formatted(heard, voters.size()));
+              .formatted(respondingVoters, voters.size()));
     }
-    return answering.keySet().stream()
-        .filter(pod -> survivor.equals(answering.get(pod)))
-        .flatMap(pod -> destroysData(view, pod).stream())
+    return responding.keySet().stream()
+        .filter(pod -> survivor.equals(responding.get(pod)))
+        .flatMap(pod -> dataLossRisk(view, pod).stream())
         .findFirst()
         .or(() -> NewerFormat.describe(view))
-        .or(() -> silent.stream().flatMap(pod -> mayRun(view, pod).stream()).findFirst());
+        .or(() -> silent.stream().flatMap(pod -> whyMayStillRun(view, pod).stream()).findFirst());
   }
 
   /// Why a recovery from this survivor would destroy data on a Terminating PVC that the survivor may not have.
-  private static Optional<String> destroysData(ClusterView view, String survivor) {
+  private static Optional<String> dataLossRisk(ClusterView view, String survivor) {
     String runbook = "; see docs/runbooks/pvc-deleted.md";
-    if (TerminatingVolumes.has(view, survivor)) {
+    if (TerminatingVolumes.isUsedBy(view, survivor)) {
       return Optional.of(
-          TerminatingVolumes.danger(view, survivor)
+          TerminatingVolumes.describeDataLoss(view, survivor)
               + ", and a recovery restarts the survivor"
               + runbook);
     }
@@ -229,26 +232,26 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
   }
 
   /// Why an unresponsive member may still serve clients or return; empty if it can do neither.
-  private static Optional<String> mayRun(ClusterView view, String name) {
+  private static Optional<String> whyMayStillRun(ClusterView view, String name) {
     PodView pod = view.pods().get(name);
     if (pod == null) {
-      return view.hindrances().containsKey(name)
+      return view.podBlockers().containsKey(name)
           ? Optional.empty()
           : Optional.of(
               "%s has no pod, so the operator cannot tell whether it is still running"
                   .formatted(name));
     }
-    if (!view.silentFor(pod, START_MAX)) {
+    if (!view.isUnresponsiveFor(pod, START_MAX)) {
       return Optional.of("waiting up to a minute for %s to respond".formatted(name));
     }
-    if (LostData.isVolumeEmptyUnconfirmed(pod) && !view.silentFor(pod, CONFIRM_EMPTY_MAX)) {
+    if (LostData.isVolumeEmptyUnconfirmed(pod) && !view.isUnresponsiveFor(pod, CONFIRM_EMPTY_MAX)) {
       return Optional.of(
           "waiting for %s to restart and confirm that its volume is empty".formatted(name));
     }
     Optional<NodeView> node = pod.node().map(view.nodes()::get);
     boolean off = node.filter(NodeView::outOfService).isPresent();
     // A reachable kubelet reports the pod as not ready, so it gets no clients.
-    boolean idle = !pod.ready() && node.filter(NodeView::answers).isPresent();
+    boolean idle = !pod.ready() && node.filter(NodeView::reachable).isPresent();
     return pod.running() && !off && !idle
         ? Optional.of(
             "%s may still be running and serving clients; if its node is permanently lost, run: kubectl taint nodes %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"

@@ -24,7 +24,7 @@ import java.util.Optional;
 /// [io.coxswain.operator.plan.FinishRemoval] deletes its PVC and pod, and
 /// [io.coxswain.operator.plan.ScaleByOne] adds a new member. The task records the old member's ID,
 /// which is never reused, so it cannot remove the replacement.
-record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
+record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
   /// With fewer voters, only one copy would remain while the new member catches up.
   private static final int VOTERS_MIN = 3;
 
@@ -35,15 +35,15 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
-    String pod = asked.member();
+    String pod = spec.member();
     if (situation.health().isEmpty()) {
       return TaskVerdict.hold(NO_LEADER);
     }
-    Optional<TaskVerdict> stranger = TaskAct.stranger(situation, pod);
-    if (stranger.isPresent()) {
-      return stranger.get();
+    Optional<TaskVerdict> rejection = TaskAct.rejectIfNotMember(situation, pod);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
-    if (!situation.wanted(pod)) {
+    if (!situation.isWanted(pod)) {
       return TaskVerdict.reject(pod + " is being removed anyway because spec.replicas was lowered");
     }
     MemberId id = Objects.requireNonNull(situation.members().get(pod)).memberId();
@@ -69,9 +69,9 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
-    String pod = asked.member();
+    String pod = spec.member();
     if (situation.health().isEmpty()) {
       return TaskVerdict.hold(NO_LEADER);
     }
@@ -81,7 +81,7 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
             .map(MemberReport.Listed::memberId)
             .filter(id -> id.toString().equals(begun.memberId()));
     if (old.isPresent()) {
-      return Removals.halfGone(view)
+      return Removals.awaitingCleanup(view)
           .map(other -> "waiting for the pod and PVC of %s to be deleted".formatted(other.member()))
           .or(() -> obstacle(situation, old.get()))
           .map(TaskVerdict::hold)
@@ -98,7 +98,7 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
                       "a new member will replace it")));
     }
     boolean votes = present.filter(member -> !member.learner()).isPresent() && view.isReady(pod);
-    return votes || !situation.wanted(pod)
+    return votes || !situation.isWanted(pod)
         ? new TaskVerdict.End(
             Phase.SUCCEEDED,
             "%s %s"
@@ -114,22 +114,21 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
     Health health = situation.health().orElseThrow();
     int voters = health.voterCount();
     int healthy = health.healthyCount();
-    boolean isWell = health.healthy().contains(id);
+    boolean isHealthy = health.healthy().contains(id);
     boolean may =
-        isWell
+        isHealthy
             ? QuorumMath.mayRemoveHealthy(voters, healthy)
             : QuorumMath.mayRemoveDead(voters, healthy);
     if (!may) {
       return Optional.of(
           "%s is replaced when the other members form a quorum without it; unhealthy: %s"
-              .formatted(
-                  asked.member(), String.join(", ", health.unhealthyPods(situation.view()))));
+              .formatted(spec.member(), String.join(", ", health.unhealthyPods(situation.view()))));
     }
     // No pod is ready under the CORRUPT alarm, so waiting for stable members would never end.
-    return isWell && !CorruptAlarms.blames(situation.view(), id)
+    return isHealthy && !CorruptAlarms.blames(situation.view(), id)
         ? safeCopyNeeded(situation.view())
-            .or(() -> StabilityGate.of(situation, asked.member() + " is replaced"))
-            .or(() -> StabilityGate.linksAfterRemoval(situation, id))
+            .or(() -> StabilityGate.of(situation, spec.member() + " is replaced"))
+            .or(() -> StabilityGate.checkLinksForRemoval(situation, id))
         : Optional.empty();
   }
 
@@ -137,9 +136,9 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
   private Optional<String> safeCopyNeeded(ClusterView view) {
     return TerminatingVolumes.all(view).stream()
         .findFirst()
-        .filter(_ -> !TerminatingVolumes.has(view, asked.member()))
+        .filter(_ -> !TerminatingVolumes.isUsedBy(view, spec.member()))
         .map(volume ->
             "%s is replaced when the data of the Terminating PVC %s has moved to a new volume"
-                .formatted(asked.member(), volume.name()));
+                .formatted(spec.member(), volume.name()));
   }
 }

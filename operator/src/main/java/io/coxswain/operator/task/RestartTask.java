@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /// Performs a rolling restart ([Restarts]). The task records the pods' UIDs at its start and
 /// restarts only those, so no member restarts twice.
-record RestartTask(Restart asked) implements TaskAct {
+record RestartTask(Restart spec) implements TaskAct {
   private static final String WHY = "as requested by a StoreTask";
 
   @Override
@@ -33,11 +33,13 @@ record RestartTask(Restart asked) implements TaskAct {
     }
     List<String> names =
         Objects.requireNonNullElseGet(
-            asked.members(), () -> List.copyOf(situation.members().keySet()));
-    Optional<TaskVerdict> stranger =
-        names.stream().flatMap(name -> TaskAct.stranger(situation, name).stream()).findFirst();
-    if (stranger.isPresent()) {
-      return stranger.get();
+            spec.members(), () -> List.copyOf(situation.members().keySet()));
+    Optional<TaskVerdict> rejection =
+        names.stream()
+            .flatMap(name -> TaskAct.rejectIfNotMember(situation, name).stream())
+            .findFirst();
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     List<PodView> pods =
         names.stream()
@@ -56,7 +58,7 @@ record RestartTask(Restart asked) implements TaskAct {
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
     Map<String, String> uids = Objects.requireNonNullElse(begun.pods(), Map.of());
     List<PodView> left =
@@ -78,7 +80,7 @@ record RestartTask(Restart asked) implements TaskAct {
   /// healthy.
   private static Decision next(Situation situation, List<PodView> pods) {
     return pods.stream()
-        .filter(pod -> !pod.deleting() && isIll(situation, pod))
+        .filter(pod -> !pod.deleting() && isUnhealthy(situation, pod))
         .findFirst()
         .<Decision>map(pod ->
             new Decision.Act(
@@ -91,7 +93,7 @@ record RestartTask(Restart asked) implements TaskAct {
 
   /// Whether both the kubelet and the leader see a member as unhealthy, so that the quorum does not
   /// depend on it.
-  private static boolean isIll(Situation situation, PodView pod) {
+  private static boolean isUnhealthy(Situation situation, PodView pod) {
     Optional<Health> health = situation.health();
     MemberReport.Listed member = situation.members().get(pod.name());
     return health.isPresent()

@@ -29,11 +29,11 @@ import java.util.Optional;
 
 /// Restores a cluster in place. The task starts only after the backup is staged, so a restore that cannot work is rejected with nothing stopped.
 /// The planner's rule then swaps the data.
-record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
+record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
-    if (view.status().clusterId() == null || Imports.isFollowing(view)) {
+    if (view.status().clusterId() == null || Imports.isImporting(view)) {
       return TaskVerdict.reject(
           "cannot restore in place because the cluster is not known to have served clients; create"
               + " a StoreCluster with spec.restore instead");
@@ -52,13 +52,13 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
     if (terminating.isPresent()) {
       return TaskVerdict.hold(terminating.get() + "; the restore waits until that PVC is gone");
     }
-    return switch (RestoreSource.of(view, asked)) {
+    return switch (RestoreSource.of(view, spec)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
       case RestoreSource.Unknown(String why) -> TaskVerdict.hold(why);
       case RestoreSource.OwnData _ -> rebuild(view);
       case RestoreSource.Found found ->
           Staging.pod(view, Restores.id(uid))
-              .map(pod -> watch(view, pod))
+              .map(pod -> checkStaging(view, pod))
               .orElseGet(() -> stage(view, found));
     };
   }
@@ -66,13 +66,13 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
   /// The first member's data can be read only while it is stopped, so nothing is staged first. A wrong index would discard acknowledged writes.
   private TaskVerdict rebuild(ClusterView view) {
     Optional<RestoreSpec.FailedEntry> reported = FailedEntries.reported(view);
-    if (Staging.serves(view)) {
+    if (Staging.mayBeServing(view)) {
       return reject("the cluster is serving; replace the member that fails instead");
     }
     if (reported.isEmpty()) {
       return reject("no member has exited with APPLY_FAILED");
     }
-    if (!reported.get().equals(Objects.requireNonNull(asked.from()).failedEntry())) {
+    if (!reported.get().equals(Objects.requireNonNull(spec.from()).failedEntry())) {
       return reject(
           "the members fail at another entry; set restore.from.failedEntry to "
               + FailedEntries.yaml(reported.get()));
@@ -89,12 +89,12 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
     if (view.helpers().of(AuxiliaryPod.RESTORE).findAny().isPresent()) {
       return TaskVerdict.hold("waiting for the pod of another restore to be deleted");
     }
-    Optional<String> tooEarly = RestoreTime.beforeOldestBackup(view, asked);
+    Optional<String> tooEarly = RestoreTime.beforeOldestBackup(view, spec);
     if (tooEarly.isPresent()) {
       return reject(tooEarly.get());
     }
     boolean hasVolume = Staging.hasVolume(view);
-    if (!Staging.serves(view) && (!hasVolume || view.hindrances().containsKey(first))) {
+    if (!Staging.mayBeServing(view) && (!hasVolume || view.podBlockers().containsKey(first))) {
       return start(
           view,
           "the cluster is down and %s cannot run; stopping all members to restore it"
@@ -106,31 +106,31 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
           "waiting for the pod and the PVC of %s, where the backup is staged".formatted(first));
     }
     // Staging deletes what an earlier restore has staged.
-    if (Restores.toStartFrom(view).isPresent() && member.get().restarts() == 0) {
+    if (Restores.awaitingActivation(view).isPresent() && member.get().restarts() == 0) {
       return TaskVerdict.hold("waiting for %s to start from the previous restore".formatted(first));
     }
     return new TaskVerdict.Next(
         new Decision.Act(
-            new Step.StartRestore(running(Operations.timestamp(view.now())), source),
+            new Step.StartRestore(runningStatus(Operations.timestamp(view.now())), source),
             Reason.TASK_IN_PROGRESS,
             "staging the backup on the volume of %s; the members keep running".formatted(first)));
   }
 
-  private static TaskVerdict watch(ClusterView view, AuxiliaryPodView pod) {
-    if (Staging.hasPassed(pod)) {
+  private static TaskVerdict checkStaging(ClusterView view, AuxiliaryPodView pod) {
+    if (Staging.hasFinishedOnlinePhase(pod)) {
       return start(view, "the backup is valid; stopping all members to restore the cluster");
     }
     if (Staging.hasFailed(pod)) {
       return reject(
-          pod.words().contains("--agent")
+          pod.message().contains("--agent")
               ? "the backup PVC is mounted on another node, and the members' image is too old to"
                   + " read it through the backup agent; upgrade the cluster first"
-              : pod.words());
+              : pod.message());
     }
     if (Staging.cannotStart(pod)) {
       return reject(
           "the restore pod did not start. It needs room on the node of %s, and the backup's PVC and Secrets must be mountable there. %s"
-              .formatted(view.names().pod(0), pod.words())
+              .formatted(view.names().pod(0), pod.message())
               .strip());
     }
     return TaskVerdict.hold(
@@ -150,7 +150,7 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
     return TaskVerdict.reject("no member was stopped, and nothing was restored: " + why);
   }
 
-  private RestoreStatus running(String since) {
+  private RestoreStatus runningStatus(String since) {
     return RestoreStatusBuilder.builder()
         .id(Restores.id(uid))
         .taskUid(uid)
@@ -161,7 +161,7 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
   }
 
   @Override
-  public TaskVerdict goOn(Situation situation, Begun begun) {
+  public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
     RestoreStatus restore = view.status().restore();
     if (restore == null || !uid.equals(restore.taskUid())) {
@@ -172,13 +172,16 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
       }
       return new TaskVerdict.Next(
           new Decision.Act(
-              new Step.SetRestore(running(begun.at())), Reason.RESTORING, "starting the restore"));
+              new Step.SetRestore(runningStatus(begun.at())),
+              Reason.RESTORING,
+              "starting the restore"));
     }
     if (restore.phase() == RestoreStatus.Phase.FAILED) {
       return new TaskVerdict.End(
           Phase.FAILED, restore.message() + "; the members keep their previous data");
     }
-    return restore.phase() == RestoreStatus.Phase.RUNNING || Restores.toStartFrom(view).isPresent()
+    return restore.phase() == RestoreStatus.Phase.RUNNING
+            || Restores.awaitingActivation(view).isPresent()
         ? TaskVerdict.hold(
             "waiting for %s to become the leader of the restored cluster"
                 .formatted(view.names().pod(0)))

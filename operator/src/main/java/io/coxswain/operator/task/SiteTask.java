@@ -41,13 +41,13 @@ sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipT
   }
 
   @Override
-  default TaskVerdict goOn(Situation situation, Begun begun) {
+  default TaskVerdict advance(Situation situation, Begun begun) {
     return withRecord(situation.view(), record -> next(situation, record));
   }
 
   private static TaskVerdict withRecord(
       ClusterView view, Function<SiteRecord, TaskVerdict> verdict) {
-    Optional<SiteRecord> record = Sites.current(view);
+    Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isEmpty()) {
       return TaskVerdict.hold(
           "waiting for a quorum; if it is permanently lost, see docs/sites.md#when-a-site-is-lost");
@@ -63,7 +63,7 @@ sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipT
   }
 
   /// A reason to reject the task unless `site` names another existing site.
-  static Optional<String> unlessOtherSite(ClusterView view, SiteRecord record, String site) {
+  static Optional<String> checkIsOtherSite(ClusterView view, SiteRecord record, String site) {
     if (site.equals(Sites.name(view))) {
       return Optional.of(site + " is this site; create the task in another one");
     }

@@ -31,7 +31,7 @@ public final class SucceededTasks implements Rule {
   private static final int HASH_LETTERS = 12;
 
   @Override
-  public Optional<Decision> consider(Situation situation) {
+  public Optional<Decision> evaluate(Situation situation) {
     return write(situation.view(), lines(situation.view())).map(Decision.class::cast);
   }
 
@@ -44,7 +44,7 @@ public final class SucceededTasks implements Rule {
   }
 
   /// Why a task that has not started must not run; empty if it may.
-  static Optional<String> repetition(ClusterView view, TaskView task) {
+  static Optional<String> checkNotRepeated(ClusterView view, TaskView task) {
     String same = identity(task) + (task.repeat().isEmpty() ? "" : hash(task.repeat()));
     return lines(view)
         .filter(line -> line.contains(same))
@@ -95,7 +95,8 @@ public final class SucceededTasks implements Rule {
     return view.volumes().values().stream()
         // A member's Terminating PVC may be the only one, until its data has moved.
         .filter(volume ->
-            view.owns(volume) && (!volume.deleting() || TerminatingVolumes.has(view, volume.pod())))
+            view.owns(volume)
+                && (!volume.deleting() || TerminatingVolumes.isUsedBy(view, volume.pod())))
         .filter(volume -> !volume.succeededTasks().equals(newest))
         .findFirst()
         .map(volume ->

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Makes this site the owner. Its spec then replaces the previous owner's users and settings, so
 /// the task must explicitly accept any differences.
-record TakeOwnershipTask(StoreTaskSpec.TakeOwnership asked) implements SiteTask {
+record TakeOwnershipTask(StoreTaskSpec.TakeOwnership spec) implements SiteTask {
   @Override
   public Optional<String> objection(Situation situation, SiteRecord record) {
     ClusterView view = situation.view();
@@ -21,7 +21,7 @@ record TakeOwnershipTask(StoreTaskSpec.TakeOwnership asked) implements SiteTask 
       return Optional.of(
           "a tie-breaker or a leaving site cannot be the owner; create the task in another site");
     }
-    if (SiteOwner.isHere(view) || Boolean.TRUE.equals(asked.acceptDifferences())) {
+    if (SiteOwner.isHere(view) || Boolean.TRUE.equals(spec.acceptDifferences())) {
       return Optional.empty();
     }
     if (!record.content().hasSettings()) {

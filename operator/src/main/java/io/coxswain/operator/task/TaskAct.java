@@ -23,7 +23,7 @@ sealed interface TaskAct
 
   /// Decides the next step of a started task. Progress is derived from the observed state and
   /// `begun`, so the task resumes after an operator crash at any point.
-  TaskVerdict goOn(Situation situation, Begun begun);
+  TaskVerdict advance(Situation situation, Begun begun);
 
   static TaskAct of(TaskView task) {
     StoreTaskSpec spec = task.spec();
@@ -57,7 +57,7 @@ sealed interface TaskAct
   }
 
   /// Rejects the task if a pod has no member; otherwise empty. The member list must be known.
-  static Optional<TaskVerdict> stranger(Situation situation, String pod) {
+  static Optional<TaskVerdict> rejectIfNotMember(Situation situation, String pod) {
     return situation.members().containsKey(pod)
         ? Optional.empty()
         : Optional.of(

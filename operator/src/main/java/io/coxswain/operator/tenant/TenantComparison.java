@@ -28,7 +28,7 @@ final class TenantComparison {
     findConflicts();
     List<TenantChange> changes = new ArrayList<>();
     stored.stream()
-        .filter(tenant -> tenant.isManaged() && wantedAs(tenant).isEmpty())
+        .filter(tenant -> tenant.isManaged() && desiredVersionOf(tenant).isEmpty())
         .forEach(tenant -> changes.add(new TenantChange.Delete(tenant.name())));
     List<Tenant> outdated =
         wanted.stream().filter(tenant -> isApplicable(tenant) && !stored.contains(tenant)).toList();
@@ -53,9 +53,9 @@ final class TenantComparison {
     do {
       before = conflicts.size();
       List<Tenant> rivals =
-          Stream.concat(stored.stream().filter(this::stays), wanted.stream()).toList();
+          Stream.concat(stored.stream().filter(this::remainsUnchanged), wanted.stream()).toList();
       for (Tenant tenant : wanted) {
-        if (!holdsItsPrefixes(tenant)) {
+        if (!alreadyOwnsPrefixes(tenant)) {
           rivals.stream()
               .filter(tenant::conflictsWith)
               .findFirst()
@@ -67,23 +67,23 @@ final class TenantComparison {
 
   /// Whether the stored tenant already owns all its desired prefixes. Its limits can then be
   /// changed even if another entry requests one of those prefixes.
-  private boolean holdsItsPrefixes(Tenant tenant) {
+  private boolean alreadyOwnsPrefixes(Tenant tenant) {
     return stored.stream()
             .anyMatch(own ->
                 own.name().equals(tenant.name()) && own.prefixes().containsAll(tenant.prefixes()))
         && stored.stream().noneMatch(tenant::conflictsWith);
   }
 
-  private boolean stays(Tenant present) {
+  private boolean remainsUnchanged(Tenant present) {
     return !present.isManaged()
-        || wantedAs(present).filter(tenant -> !isApplicable(tenant)).isPresent();
+        || desiredVersionOf(present).filter(tenant -> !isApplicable(tenant)).isPresent();
   }
 
   private boolean isApplicable(Tenant tenant) {
     return !conflicts.containsKey(tenant.name()) && !WantedTenants.awaitsUser(tenant);
   }
 
-  private Optional<Tenant> wantedAs(Tenant present) {
+  private Optional<Tenant> desiredVersionOf(Tenant present) {
     return wanted.stream().filter(tenant -> tenant.name().equals(present.name())).findFirst();
   }
 

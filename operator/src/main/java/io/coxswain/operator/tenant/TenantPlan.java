@@ -40,11 +40,11 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
   }
 
   /// Why the cluster cannot have the spec's limits yet; empty if it can, or if the spec has none.
-  public static Optional<String> postponed(ClusterView view) {
+  public static Optional<String> postponementReason(ClusterView view) {
     if (!isRequested(view)) {
       return Optional.empty();
     }
-    if (Imports.isFollowing(view)) {
+    if (Imports.isImporting(view)) {
       return Optional.of(
           "the limits are not in force yet: they are applied after the switchover from etcd");
     }

@@ -39,7 +39,7 @@ final class WantedTenants {
             .toList();
     List<Tenant> all = Stream.concat(wanted.stream(), manual.stream()).toList();
     return wanted.stream()
-        .map(tenant -> needsItsPrefixes(tenant) ? tenant : withoutSharedPrefixes(tenant, all))
+        .map(tenant -> hasPrefixLimits(tenant) ? tenant : withoutSharedPrefixes(tenant, all))
         .toList();
   }
 
@@ -95,7 +95,7 @@ final class WantedTenants {
 
   /// Whether the tenant's limits depend on its prefixes. Limits on leases and watchers, and
   /// weights, do not, so users that share a prefix can each have their own.
-  private static boolean needsItsPrefixes(Tenant tenant) {
+  private static boolean hasPrefixLimits(Tenant tenant) {
     return tenant.name().startsWith(PREFIX)
         || tenant.limits().bytes() > 0
         || tenant.limits().keys() > 0;

@@ -19,29 +19,29 @@ public final class Logins {
 
   /// The generated passwords that are not in a Secret yet, by user. They exist only in the
   /// operator's memory, and new ones are generated if they are lost.
-  public static Map<String, Credentials> toCome(ClusterView view) {
+  public static Map<String, Credentials> pendingCredentials(ClusterView view) {
     Map<String, Credentials> all = new HashMap<>();
     view.spec().wantedUsers().stream()
         .filter(UserSpec::hasPassword)
-        .filter(user -> inSecret(view, user).isEmpty())
-        .forEach(
-            user -> all.put(user.name(), remembered(view, user).orElseGet(() -> make(view, user))));
+        .filter(user -> fromSecret(view, user).isEmpty())
+        .forEach(user ->
+            all.put(user.name(), fromMemory(view, user).orElseGet(() -> generate(view, user))));
     return all;
   }
 
   /// Generates credentials with a username that the store does not have. An operator that has just
   /// crashed may have created the same username with another password.
-  private static Credentials make(ClusterView view, UserSpec user) {
+  private static Credentials generate(ClusterView view, UserSpec user) {
     Instant time = view.now();
-    Credentials made = Credentials.make(user.name(), time);
-    while (isKnown(view, made.username())) {
+    Credentials generated = Credentials.generate(user.name(), time);
+    while (existsInStore(view, generated.username())) {
       time = time.plusSeconds(1);
-      made = Credentials.make(user.name(), time);
+      generated = Credentials.generate(user.name(), time);
     }
-    return made;
+    return generated;
   }
 
-  private static Optional<Credentials> remembered(ClusterView view, UserSpec user) {
+  private static Optional<Credentials> fromMemory(ClusterView view, UserSpec user) {
     return Optional.ofNullable(view.memory().passwords().get(user.name()));
   }
 
@@ -55,36 +55,36 @@ public final class Logins {
                 .noneMatch(view::isForeign));
   }
 
-  private static Optional<Credentials> inSecret(ClusterView view, UserSpec user) {
+  private static Optional<Credentials> fromSecret(ClusterView view, UserSpec user) {
     return secret(view, user)
         .map(found -> new Credentials(found.entry(USERNAME), found.entry(PASSWORD)))
-        .filter(found -> found.areOf(user.name()));
+        .filter(found -> found.areValidFor(user.name()));
   }
 
   /// The credentials of a password user, or empty if they have not been generated yet.
   static Optional<Credentials> of(ClusterView view, UserSpec user) {
-    return inSecret(view, user).or(() -> remembered(view, user));
+    return fromSecret(view, user).or(() -> fromMemory(view, user));
   }
 
   /// Whether the user's Secret exists and, for a password user, holds valid credentials.
-  static boolean isHandedOut(ClusterView view, UserSpec user) {
-    return user.hasPassword() ? inSecret(view, user).isPresent() : secret(view, user).isPresent();
+  static boolean isSecretReady(ClusterView view, UserSpec user) {
+    return user.hasPassword() ? fromSecret(view, user).isPresent() : secret(view, user).isPresent();
   }
 
   /// The entries of a user's Secret other than the certificate. The Optional is empty until the
   /// user exists in the store.
-  public static Optional<Map<String, String>> entries(ClusterView view, UserSpec user) {
+  public static Optional<Map<String, String>> secretEntries(ClusterView view, UserSpec user) {
     if (!user.hasPassword()) {
-      return secret(view, user).isPresent() || isKnown(view, user.name())
+      return secret(view, user).isPresent() || existsInStore(view, user.name())
           ? Optional.of(Map.of())
           : Optional.empty();
     }
-    return inSecret(view, user)
-        .or(() -> remembered(view, user).filter(found -> isKnown(view, found.username())))
+    return fromSecret(view, user)
+        .or(() -> fromMemory(view, user).filter(found -> existsInStore(view, found.username())))
         .map(found -> Map.of(USERNAME, found.username(), PASSWORD, found.password()));
   }
 
-  private static boolean isKnown(ClusterView view, String username) {
+  private static boolean existsInStore(ClusterView view, String username) {
     return view.lastKnownAuth().filter(store -> store.users().containsKey(username)).isPresent();
   }
 }

@@ -18,10 +18,11 @@ final class Rights {
     for (PermissionSpec wanted : user.wantedPermissions()) {
       Permission next = permission(wanted);
       all.stream()
-          .filter(next::hasKeysOf)
+          .filter(next::hasSameRange)
           .findFirst()
           .ifPresentOrElse(
-              same -> all.set(all.indexOf(same), same.and(next.access())), () -> all.add(next));
+              same -> all.set(all.indexOf(same), same.withAddedAccess(next.access())),
+              () -> all.add(next));
     }
     return all;
   }

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 final class UserComparison {
   /// An empty marker role which records that the operator enabled authentication, and so may
   /// disable it. Without the marker, the operator never disables authentication.
-  private static final String SWITCHED_ON = "coxswain";
+  private static final String AUTH_MARKER_ROLE = "coxswain";
 
   /// The prefix of operator-managed roles, which is followed by the user's name.
-  private static final String OURS = "coxswain:";
+  private static final String MANAGED_ROLE_PREFIX = "coxswain:";
 
   /// How long the previous password stays valid after a rotation.
   private static final Duration GRACE = Duration.ofDays(1);
@@ -50,12 +50,13 @@ final class UserComparison {
   private Optional<Login> login(UserSpec user) {
     if (user.hasPassword()) {
       return Logins.of(view, user)
-          .map(found -> new Login(found.username(), Optional.of(found.password()), found.since()));
+          .map(found ->
+              new Login(found.username(), Optional.of(found.password()), found.createdAt()));
     }
     Instant since =
         Logins.secret(view, user)
             .flatMap(SecretView::keyed)
-            .map(shown -> shown.certificate().getNotBefore().toInstant())
+            .map(keyed -> keyed.certificate().getNotBefore().toInstant())
             .orElse(view.now());
     return Optional.of(new Login(user.name(), Optional.empty(), since));
   }
@@ -65,66 +66,66 @@ final class UserComparison {
     boolean enabled =
         Optional.ofNullable(view.spec().auth()).filter(AuthSpec::judgesCallers).isPresent();
     if (!enabled) {
-      switchOff();
+      planDisableAuth();
     }
-    wanted.forEach(this::compare);
+    wanted.forEach(this::planUpdate);
     store.roles().keySet().stream()
-        .filter(role -> role.startsWith(OURS))
-        .map(role -> role.substring(OURS.length()))
+        .filter(role -> role.startsWith(MANAGED_ROLE_PREFIX))
+        .map(role -> role.substring(MANAGED_ROLE_PREFIX.length()))
         .filter(name -> wanted.stream().noneMatch(user -> user.name().equals(name)))
         .sorted()
-        .forEach(this::remove);
+        .forEach(this::planRemoval);
     if (enabled) {
-      switchOn();
+      planEnableAuth();
     }
     return new UserPlan(tasks, taken, awaited);
   }
 
-  private void switchOff() {
-    if (store.roles().containsKey(SWITCHED_ON)) {
+  private void planDisableAuth() {
+    if (store.roles().containsKey(AUTH_MARKER_ROLE)) {
       tasks.add(
           new Task(
               Optional.empty(),
               "disabling authentication",
-              List.of(new AuthChange.Enable(false), new AuthChange.DeleteRole(SWITCHED_ON)),
+              List.of(new AuthChange.Enable(false), new AuthChange.DeleteRole(AUTH_MARKER_ROLE)),
               false));
     }
   }
 
   /// Enables authentication once everything else is ready. Enabling it earlier would lock out
   /// clients whose users are missing, and the operator on members without TLS.
-  private void switchOn() {
-    if (store.summary().enabled() && store.roles().containsKey(SWITCHED_ON)) {
+  private void planEnableAuth() {
+    if (store.summary().enabled() && store.roles().containsKey(AUTH_MARKER_ROLE)) {
       return;
     }
     view.pods().values().stream()
-        .filter(pod -> !pod.template().transport().takesTls())
+        .filter(pod -> !pod.template().transport().acceptsTls())
         .map(PodView::name)
         .forEach(pod -> awaited.add("TLS on " + pod));
     if (tasks.isEmpty() && taken.isEmpty() && awaited.isEmpty()) {
       List<AuthChange> changes = new ArrayList<>();
-      if (!store.roles().containsKey(SWITCHED_ON)) {
-        changes.add(new AuthChange.AddRole(SWITCHED_ON));
+      if (!store.roles().containsKey(AUTH_MARKER_ROLE)) {
+        changes.add(new AuthChange.AddRole(AUTH_MARKER_ROLE));
       }
       changes.add(new AuthChange.Enable(true));
       tasks.add(new Task(Optional.empty(), "enabling authentication", changes, false));
     }
   }
 
-  private void compare(UserSpec user) {
+  private void planUpdate(UserSpec user) {
     Optional<Login> login = login(user);
-    if (login.filter(found -> isTaken(user, found)).isPresent()) {
+    if (login.filter(found -> isNameTaken(user, found)).isPresent()) {
       taken.add(user.name());
       return;
     }
-    if (!Logins.isHandedOut(view, user)) {
+    if (!Logins.isSecretReady(view, user)) {
       String secret = view.names().userSecret(user.name());
-      boolean there = view.secrets().containsKey(secret) && Logins.secret(view, user).isEmpty();
+      boolean foreign = view.secrets().containsKey(secret) && Logins.secret(view, user).isEmpty();
       awaited.add(
           "Secret %s%s"
               .formatted(
                   secret,
-                  there ? ", which exists but was not created by the operator: rename it" : ""));
+                  foreign ? ", which exists but was not created by the operator: rename it" : ""));
     }
     if (login.isPresent()) {
       List<AuthChange> changes = changes(user, login.get());
@@ -141,23 +142,23 @@ final class UserComparison {
 
   /// Whether a user that the operator did not create has this username. A user without roles may be
   /// the operator's own, because roles are granted after a user is created.
-  private boolean isTaken(UserSpec user, Login login) {
-    AuthState.User there = store.users().get(login.username());
-    if (there == null) {
+  private boolean isNameTaken(UserSpec user, Login login) {
+    AuthState.User existing = store.users().get(login.username());
+    if (existing == null) {
       return false;
     }
     boolean unfinished =
-        there.roles().isEmpty() && there.hasPassword() == login.password().isPresent();
-    return !unfinished && !there.roles().contains(OURS + user.name());
+        existing.roles().isEmpty() && existing.hasPassword() == login.password().isPresent();
+    return !unfinished && !existing.roles().contains(MANAGED_ROLE_PREFIX + user.name());
   }
 
   private List<AuthChange> changes(UserSpec user, Login login) {
-    String role = OURS + user.name();
+    String role = MANAGED_ROLE_PREFIX + user.name();
     List<AuthChange> changes = new ArrayList<>();
     if (user.name().equals(UserSpec.ROOT)) {
-      addOperator(changes);
+      ensureRootUser(changes);
     }
-    addRights(role, Rights.of(user), changes);
+    addPermissionChanges(role, Rights.of(user), changes);
     if (!store.users().containsKey(login.username())) {
       changes.add(new AuthChange.AddUser(login.username(), login.password()));
     }
@@ -187,7 +188,7 @@ final class UserComparison {
   }
 
   /// Ensures that the `root` user exists, as which the operator authenticates with its certificate.
-  private void addOperator(List<AuthChange> changes) {
+  private void ensureRootUser(List<AuthChange> changes) {
     if (!store.users().containsKey(UserSpec.ROOT)) {
       changes.add(new AuthChange.AddUser(UserSpec.ROOT, Optional.empty()));
     }
@@ -196,7 +197,8 @@ final class UserComparison {
     }
   }
 
-  private void addRights(String role, List<Permission> wanted, List<AuthChange> changes) {
+  private void addPermissionChanges(
+      String role, List<Permission> wanted, List<AuthChange> changes) {
     List<Permission> present = store.roles().get(role);
     if (present == null) {
       changes.add(new AuthChange.AddRole(role));
@@ -208,7 +210,7 @@ final class UserComparison {
       }
     }
     for (Permission permission : present) {
-      if (wanted.stream().noneMatch(permission::hasKeysOf)) {
+      if (wanted.stream().noneMatch(permission::hasSameRange)) {
         changes.add(new AuthChange.Revoke(role, permission));
       }
     }
@@ -223,13 +225,13 @@ final class UserComparison {
   /// The current and previous store usernames of a user in the spec.
   static Stream<String> usernames(AuthState store, String user) {
     return store.users().entrySet().stream()
-        .filter(entry -> entry.getValue().roles().contains(OURS + user))
+        .filter(entry -> entry.getValue().roles().contains(MANAGED_ROLE_PREFIX + user))
         .map(Map.Entry::getKey)
-        .filter(name -> name.equals(user) || Credentials.isNameOf(user, name))
+        .filter(name -> name.equals(user) || Credentials.isUsernameFor(user, name))
         .sorted();
   }
 
-  private void remove(String user) {
+  private void planRemoval(String user) {
     List<AuthChange> changes = new ArrayList<>();
     usernames(store, user).forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
     AuthState.User operator = store.users().get(UserSpec.ROOT);
@@ -240,7 +242,7 @@ final class UserComparison {
       changes.add(new AuthChange.DeleteUser(UserSpec.ROOT));
     }
     // Delete the role last, because it tells the next reconcile that the removal is unfinished.
-    changes.add(new AuthChange.DeleteRole(OURS + user));
+    changes.add(new AuthChange.DeleteRole(MANAGED_ROLE_PREFIX + user));
     tasks.add(new Task(Optional.of(user), "deleting user " + user, changes, true));
   }
 }

@@ -19,13 +19,13 @@ public enum AuxiliaryPod {
   public static final String KIND_LABEL = "app.kubernetes.io/component";
 
   /// The kind as it appears in labels and object names.
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /// The name of the helper's Deployment and of its other objects.
   public String objectName(ClusterNames names) {
-    return names.name() + "-" + word();
+    return names.name() + "-" + label();
   }
 
   /// The key of its Deployment.
@@ -34,7 +34,7 @@ public enum AuxiliaryPod {
   }
 
   public Map<String, String> selector(ClusterNames names) {
-    return Map.of(OF_LABEL, names.name(), KIND_LABEL, word());
+    return Map.of(OF_LABEL, names.name(), KIND_LABEL, label());
   }
 
   /// Whether an object belongs to a helper. Members do not depend on such objects.

@@ -21,14 +21,14 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
   ///
   /// @param phase the pod's phase, except that a restore has succeeded as soon as its own container
   ///     has
-  /// @param words why the pod is not running, or its last termination message; may be empty
+  /// @param message why the pod is not running, or its last termination message; may be empty
   /// @param unchangedFor the time since the pod was created or one of its conditions last changed
   /// @param report the status that the helper returned; empty if it did not respond
   public record AuxiliaryPodView(
       AuxiliaryPod kind,
       PodView pod,
       String phase,
-      String words,
+      String message,
       Duration unchangedFor,
       Optional<MessageLite> report) {
     /// Whether the pod is in a terminal phase.
@@ -55,15 +55,15 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
   }
 
   /// The current pod of a helper's Deployment: one that is neither terminating nor finished.
-  public Optional<AuxiliaryPodView> staying(AuxiliaryPod kind) {
+  public Optional<AuxiliaryPodView> activePod(AuxiliaryPod kind) {
     return of(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
   }
 
   /// Explains why a helper's current pod does not respond.
-  public String silence(AuxiliaryPod kind, ClusterNames names) {
-    return staying(kind)
-            .map(AuxiliaryPodView::words)
-            .filter(words -> !words.isEmpty())
+  public String whyUnresponsive(AuxiliaryPod kind, ClusterNames names) {
+    return activePod(kind)
+            .map(AuxiliaryPodView::message)
+            .filter(message -> !message.isEmpty())
             .orElse(
                 "its pod is not responding yet; if this persists, run kubectl -n %s describe deployment,pod -l %s=%s"
                     .formatted(names.namespace(), AuxiliaryPod.OF_LABEL, names.name()))
@@ -76,7 +76,7 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
         .filter(AuxiliaryPodView::wasEvicted)
         .filter(found -> found.unchangedFor().compareTo(EVICTION_REPORTED_FOR) < 0)
         .min(Comparator.comparing(AuxiliaryPodView::unchangedFor))
-        .map(found -> "; " + found.words())
+        .map(found -> "; " + found.message())
         .orElse("");
   }
 }

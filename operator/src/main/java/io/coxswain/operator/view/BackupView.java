@@ -19,7 +19,7 @@ public record BackupView(
   public static final String SCHEDULED_LABEL = "coxswain.dev/scheduled";
 
   /// Whether the snapshot has yet to be taken.
-  public boolean isOpen() {
+  public boolean isPending() {
     return status.phase() == null || status.phase() == StoreBackupStatus.Phase.PENDING;
   }
 }

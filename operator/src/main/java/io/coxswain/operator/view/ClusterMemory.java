@@ -53,7 +53,7 @@ public record ClusterMemory(
 
   /// A period during which all voters have been healthy.
   ///
-  /// @param starts the value of [ClusterView#voterStarts] during the period
+  /// @param starts the value of [ClusterView#voterIncarnations] during the period
   public record Steady(Set<String> starts, long sinceMillis) {
     public Steady {
       starts = Set.copyOf(starts);

@@ -137,12 +137,12 @@ public record ClusterNames(String namespace, String name) {
   }
 
   /// The Secret with the certificate authority of the members, which no pod mounts.
-  public String memberAuthoritySecret() {
+  public String memberCaSecret() {
     return name + "-ca";
   }
 
   /// The Secret with the certificate authority of the clients, which no pod mounts.
-  public String clientAuthoritySecret() {
+  public String clientCaSecret() {
     return name + "-client-ca";
   }
 
@@ -181,8 +181,8 @@ public record ClusterNames(String namespace, String name) {
   /// All Secrets of a TLS cluster, except the user Secrets.
   public List<String> secrets() {
     return List.of(
-        memberAuthoritySecret(),
-        clientAuthoritySecret(),
+        memberCaSecret(),
+        clientCaSecret(),
         serverSecret(),
         peerSecret(),
         clientSecret(),
@@ -211,7 +211,7 @@ public record ClusterNames(String namespace, String name) {
 
   /// The replica count needed to include the given pods: their highest ordinal plus one, or 0 if
   /// none belongs to this cluster.
-  public int podsWith(Collection<String> pods) {
+  public int replicasToInclude(Collection<String> pods) {
     return pods.stream()
         .flatMap(pod -> ordinal(pod).stream())
         .mapToInt(ordinal -> ordinal + 1)

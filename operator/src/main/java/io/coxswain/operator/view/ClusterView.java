@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// @param statefulSet the StatefulSet, if it exists
 /// @param genesis the genesis ConfigMap, if it exists
 /// @param pods the member pods, by name
-/// @param hindrances the known reasons why pods cannot be created or started, by pod
+/// @param podBlockers the known reasons why pods cannot be created or started, by pod
 /// @param volumes the PVCs, by name
 /// @param nodes all Kubernetes nodes, by name; empty if unknown
 /// @param platform the Kubernetes cluster's requirements for pods
@@ -69,7 +69,7 @@ public record ClusterView(
     Optional<StatefulSetView> statefulSet,
     Optional<GenesisView> genesis,
     SortedMap<String, PodView> pods,
-    SortedMap<String, String> hindrances,
+    SortedMap<String, String> podBlockers,
     SortedMap<String, VolumeView> volumes,
     Map<String, NodeView> nodes,
     Platform platform,
@@ -85,7 +85,7 @@ public record ClusterView(
     implements ClusterViewBuilder.With {
   public ClusterView {
     pods = new TreeMap<>(pods);
-    hindrances = new TreeMap<>(hindrances);
+    podBlockers = new TreeMap<>(podBlockers);
     volumes = new TreeMap<>(volumes);
     answers = new TreeMap<>(answers);
     nodes = Map.copyOf(nodes);
@@ -97,8 +97,8 @@ public record ClusterView(
   }
 
   /// Returns this view with the monotonic clock advanced and the memory replaced.
-  public ClusterView later(Duration passed, ClusterMemory remembered) {
-    return withUpMillis(upMillis + passed.toMillis()).withMemory(remembered);
+  public ClusterView advancedBy(Duration elapsed, ClusterMemory remembered) {
+    return withUpMillis(upMillis + elapsed.toMillis()).withMemory(remembered);
   }
 
   /// `spec.site`.
@@ -178,12 +178,12 @@ public record ClusterView(
 
   /// The status reported by a pod's member; empty if it did not respond.
   public Optional<MemberReport> report(String pod) {
-    return Optional.ofNullable(answers.get(pod)).flatMap(Answer::answer);
+    return Optional.ofNullable(answers.get(pod)).flatMap(Answer::response);
   }
 
   /// The survivor's report from before a quorum recovery. Empty if the survivor did not respond or
   /// already has a new cluster ID.
-  public Optional<MemberReport> reportBefore(RecoveryStatus recovery) {
+  public Optional<MemberReport> survivorReportBefore(RecoveryStatus recovery) {
     return report(recovery.survivor())
         .filter(report -> report.clusterId().toString().equals(recovery.lostClusterId()));
   }
@@ -206,7 +206,7 @@ public record ClusterView(
   }
 
   /// Whether an object was left by an earlier StoreCluster of this name and may be adopted.
-  public boolean mayTake(ObjectView object) {
+  public boolean mayAdopt(ObjectView object) {
     return RetainedSecret.of(this, object)
         .map(fate -> fate == RetainedSecret.ADOPT)
         .orElseGet(() -> object.orphan() && spec.storage().adopts());
@@ -214,7 +214,7 @@ public record ClusterView(
 
   /// Whether this StoreCluster neither owns an object nor may adopt it.
   public boolean isForeign(ObjectView object) {
-    return !owns(object) && !mayTake(object);
+    return !owns(object) && !mayAdopt(object);
   }
 
   /// The users and roles from the leader, or else the last ones read. Empty if they were never
@@ -226,7 +226,7 @@ public record ClusterView(
   }
 
   /// Whether a pod's member has been unresponsive for at least `duration`.
-  public boolean silentFor(PodView pod, Duration duration) {
+  public boolean isUnresponsiveFor(PodView pod, Duration duration) {
     long since = memory.silentSinceMillis().getOrDefault(pod.uid(), upMillis);
     return upMillis - since >= duration.toMillis();
   }
@@ -235,7 +235,7 @@ public record ClusterView(
   public boolean votersHealthyFor(Duration duration) {
     return memory
         .votersHealthy()
-        .filter(steady -> steady.starts().equals(voterStarts()))
+        .filter(steady -> steady.starts().equals(voterIncarnations()))
         .filter(steady -> upMillis - steady.sinceMillis() >= duration.toMillis())
         .isPresent();
   }
@@ -243,7 +243,7 @@ public record ClusterView(
   /// A set that changes when a voter restarts between two observations. It holds each voter's pod
   /// UID and restart count. With sites, it also holds the boot IDs of remote members and all peer
   /// URLs.
-  public Set<String> voterStarts() {
+  public Set<String> voterIncarnations() {
     Stream<String> local =
         membersByPod().entrySet().stream()
             .filter(member -> !member.getValue().learner())
@@ -261,7 +261,7 @@ public record ClusterView(
 
   /// The leader's cluster ID, if it differs from the recorded one and the change was neither
   /// requested nor accepted. This follows a manual quorum recovery or restore.
-  public Optional<String> strangeClusterId() {
+  public Optional<String> unexpectedClusterId() {
     return leader
         .filter(leading ->
             status
@@ -286,10 +286,9 @@ public record ClusterView(
     }
     boolean proof =
         volumes.values().stream().anyMatch(volume -> owns(volume) && volume.memberId().isPresent());
-    List<MemberReport.Listed> founders =
+    List<MemberReport.Listed> voters =
         membersByPod().values().stream().filter(member -> !member.learner()).toList();
-    boolean joined =
-        !founders.isEmpty() && founders.stream().allMatch(MemberReport.Listed::started);
+    boolean joined = !voters.isEmpty() && voters.stream().allMatch(MemberReport.Listed::hasStarted);
     return proof || joined;
   }
 }

@@ -26,7 +26,7 @@ public final class ContainerMark {
   }
 
   /// The fingerprint of a StatefulSet's store container, if it has one.
-  public static Optional<String> present(StatefulSet set) {
+  public static Optional<String> current(StatefulSet set) {
     return container(set).map(ContainerMark::of);
   }
 
@@ -45,11 +45,11 @@ public final class ContainerMark {
     Map<String, String> amounts = new TreeMap<>();
     resources
         .orElseGet(Map::of)
-        .forEach((name, amount) -> amounts.put(name, plain(amount.getNumericalAmount())));
+        .forEach((name, amount) -> amounts.put(name, normalize(amount.getNumericalAmount())));
     return amounts;
   }
 
-  private static String plain(BigDecimal amount) {
+  private static String normalize(BigDecimal amount) {
     return amount.stripTrailingZeros().toPlainString();
   }
 }

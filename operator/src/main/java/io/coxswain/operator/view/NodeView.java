@@ -11,13 +11,13 @@ import java.util.Optional;
 ///
 /// @param cordoned whether the node is unschedulable, after `kubectl cordon` or during a drain
 /// @param outOfService whether it has the out-of-service taint
-/// @param answers whether its kubelet is posting status
+/// @param reachable whether its kubelet is posting status
 public record NodeView(
     String name,
     Map<String, String> labels,
     boolean cordoned,
     boolean outOfService,
-    boolean answers) {
+    boolean reachable) {
   /// The taint with which an administrator declares that a node is shut down and will stay down.
   public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 

@@ -18,7 +18,7 @@ public enum RetainedSecret {
   /// Empty if the object is not such a Secret.
   public static Optional<RetainedSecret> of(ClusterView view, ObjectView object) {
     return object.kind().equals("Secret") && object.orphan() && !view.owns(object)
-        ? Optional.of(fate(view, object))
+        ? Optional.of(classify(view, object))
         : Optional.empty();
   }
 
@@ -27,7 +27,7 @@ public enum RetainedSecret {
     return of(view, object).equals(Optional.of(this));
   }
 
-  private static RetainedSecret fate(ClusterView view, ObjectView secret) {
+  private static RetainedSecret classify(ClusterView view, ObjectView secret) {
     List<VolumeView> earlier =
         view.volumes().values().stream()
             .filter(volume -> volume.mayHoldData() && !volume.foreign())
@@ -37,13 +37,13 @@ public enum RetainedSecret {
       return secret.ownerUid().isPresent() ? DISCARD : REFUSE;
     }
     // A Secret of an earlier release does not name its StoreCluster.
-    List<VolumeView> its =
+    List<VolumeView> matching =
         earlier.stream()
             .filter(volume -> secret.ownerUid().map(volume::belongedTo).orElse(true))
             .toList();
-    if (its.isEmpty()) {
+    if (matching.isEmpty()) {
       return REFUSE;
     }
-    return its.stream().anyMatch(view::owns) ? ADOPT : AWAIT_VOLUMES;
+    return matching.stream().anyMatch(view::owns) ? ADOPT : AWAIT_VOLUMES;
   }
 }

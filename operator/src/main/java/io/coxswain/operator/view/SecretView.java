@@ -74,30 +74,30 @@ public final class SecretView {
 
   /// The certificate and its key; empty if either is missing or invalid.
   public Optional<KeyedCertificate> keyed() {
-    return read().keyed();
+    return parsed().keyed();
   }
 
   /// Whether the key matches the certificate. The result is cached, because the check computes a
   /// signature.
   public boolean keyMatches() {
-    Boolean known = keyMatches;
-    if (known == null) {
-      known = keyed().filter(KeyedCertificate::keyMatches).isPresent();
-      keyMatches = known;
+    Boolean cached = keyMatches;
+    if (cached == null) {
+      cached = keyed().filter(KeyedCertificate::keyMatches).isPresent();
+      keyMatches = cached;
     }
-    return known;
+    return cached;
   }
 
-  private Read read() {
-    Read known = read;
-    if (known == null) {
-      known = new Read(readKeyed(), certificates(TRUSTED));
-      read = known;
+  private Read parsed() {
+    Read cached = read;
+    if (cached == null) {
+      cached = new Read(parseKeyedCertificate(), certificates(TRUSTED));
+      read = cached;
     }
-    return known;
+    return cached;
   }
 
-  private Optional<KeyedCertificate> readKeyed() {
+  private Optional<KeyedCertificate> parseKeyedCertificate() {
     try {
       return Optional.of(
           KeyedCertificate.of(new Pem(CERTIFICATE, entry(CERTIFICATE)), new Pem(KEY, entry(KEY))));
@@ -108,14 +108,14 @@ public final class SecretView {
 
   /// The trusted CAs; empty if `ca.crt` is missing or invalid.
   public List<X509Certificate> trusted() {
-    return read().trusted();
+    return parsed().trusted();
   }
 
   /// The certificates in an entry; empty if the entry is missing or invalid.
   public List<X509Certificate> certificates(String name) {
     try {
       return List.copyOf(new Pem(name, entry(name)).certificates());
-    } catch (IOException nobody) {
+    } catch (IOException invalid) {
       return List.of();
     }
   }

@@ -17,7 +17,7 @@ public final class SiteUrls {
   private SiteUrls() {}
 
   /// The URL that `spec.site.peerURL` gives a pod.
-  public static String wanted(ClusterView view, String pod) {
+  public static String desiredUrl(ClusterView view, String pod) {
     return view.site().orElseThrow().peerUrlOf(pod, view.names().ordinal(pod).orElseThrow());
   }
 
@@ -50,7 +50,7 @@ public final class SiteUrls {
   }
 
   /// The members of all sites as the status has them.
-  public static List<SitesStatus.Member> remembered(ClusterView view) {
+  public static List<SitesStatus.Member> recordedMembers(ClusterView view) {
     return Optional.ofNullable(view.status().sites())
         .map(SitesStatus::knownMembers)
         .orElse(List.of());
@@ -62,15 +62,15 @@ public final class SiteUrls {
     ClusterNames names = view.names();
     if (!member.site().getName().isEmpty()) {
       return Optional.of(member.name())
-          .filter(name -> member.isIn(site.name()) && names.ordinal(name).isPresent());
+          .filter(name -> member.isInSite(site.name()) && names.ordinal(name).isPresent());
     }
     return names.pods(PODS_MAX).stream()
         .filter(pod ->
             member.peerUrls().stream()
                 .anyMatch(url ->
-                    url.equals(wanted(view, pod))
+                    url.equals(desiredUrl(view, pod))
                         || url.equals(names.peerUrl(pod, url.startsWith("https:")))
-                        || remembered(view)
+                        || recordedMembers(view)
                             .contains(new SitesStatus.Member(pod, site.name(), url))))
         .findFirst();
   }

@@ -32,14 +32,14 @@ public record SitesView(
     answers = Map.copyOf(answers);
   }
 
-  public Answer<MemberReport> at(String peerUrl) {
+  public Answer<MemberReport> responseAt(String peerUrl) {
     return answers.getOrDefault(peerUrl, new Answer.NotAsked<>("it was not queried"));
   }
 
   /// Empty if the member did not respond at a peer URL.
   public Optional<MemberReport> report(MemberId member) {
     return answers.values().stream()
-        .flatMap(answer -> answer.answer().stream())
+        .flatMap(answer -> answer.response().stream())
         .filter(report -> report.memberId().equals(member))
         .findFirst();
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param template identifies its pod template
 /// @param image the image in its pod template
 /// @param edited whether the template's image or resources were changed outside the operator
-/// @param hearsOfRecoveries whether the template has the variables for quorum recovery and restore,
+/// @param supportsRecovery whether the template has the variables for quorum recovery and restore,
 ///     which an older operator's template lacks
 /// @param volumesFrom a fingerprint of the storage spec behind its PVC template; empty if an older
 ///     operator created it
@@ -24,7 +24,7 @@ public record StatefulSetView(
     TemplateMark template,
     String image,
     boolean edited,
-    boolean hearsOfRecoveries,
+    boolean supportsRecovery,
     Optional<String> volumesFrom,
     Optional<String> storageClass,
     long volumeBytes,

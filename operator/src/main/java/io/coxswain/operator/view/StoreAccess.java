@@ -48,7 +48,7 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
                 new Endpoint(
                     address,
                     ClusterNames.CLIENT_PORT,
-                    identity.filter(_ -> pod.template().transport().takesTls())))
+                    identity.filter(_ -> pod.template().transport().acceptsTls())))
         : Optional.empty();
   }
 }

@@ -26,12 +26,12 @@ public record TaskView(
     problems = List.copyOf(problems);
   }
 
-  public boolean isOpen() {
+  public boolean isUnfinished() {
     return status.phase() == null || !status.phase().isLast();
   }
 
   /// Whether the task targets the given StoreCluster.
-  public boolean isAbout(ClusterNames names) {
+  public boolean targets(ClusterNames names) {
     return namespace.equals(names.namespace()) && names.name().equals(spec.cluster());
   }
 

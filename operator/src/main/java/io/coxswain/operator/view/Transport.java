@@ -10,11 +10,11 @@ public enum Transport {
   TLS;
 
   /// Whether the member has certificates, and so can also call others over TLS.
-  public boolean takesTls() {
+  public boolean acceptsTls() {
     return this != PLAINTEXT;
   }
 
-  public boolean takesPlaintext() {
+  public boolean acceptsPlaintext() {
     return this != TLS;
   }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// @param capacityBytes the actual size; 0 until it is bound
 /// @param expansion the progress of its last expansion
 /// @param place its volume's node affinity; empty if there is none or it is unknown
-/// @param goesWithTheCluster whether it is garbage-collected with a StoreCluster
+/// @param deletedWithCluster whether it is garbage-collected with a StoreCluster
 /// @param deletedAt when its deletion was requested; empty unless it is Terminating
 public record VolumeView(
     String name,
@@ -41,7 +41,7 @@ public record VolumeView(
     long capacityBytes,
     VolumeExpansion expansion,
     Optional<VolumePlace> place,
-    boolean goesWithTheCluster,
+    boolean deletedWithCluster,
     Optional<Instant> deletedAt) {
   public VolumeView {
     previousOwnerUids = List.copyOf(previousOwnerUids);

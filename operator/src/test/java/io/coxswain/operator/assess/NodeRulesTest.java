@@ -37,6 +37,6 @@ class NodeRulesTest {
   void theyAreReadAsTheSchedulerReadsThem(String terms, boolean admitted) {
     NodeSelector selector =
         Serialization.unmarshal("nodeSelectorTerms: " + terms, NodeSelector.class);
-    assertThat(NodeRules.admits(selector, NODE)).isEqualTo(admitted);
+    assertThat(NodeRules.matches(selector, NODE)).isEqualTo(admitted);
   }
 }

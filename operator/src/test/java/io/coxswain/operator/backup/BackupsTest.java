@@ -230,7 +230,7 @@ class BackupsTest {
 
     for (String unchanged :
         List.of(both, "location: 'here'", "listed: true location: 'of a later cluster'")) {
-      assertThat(report(unchanged).writes()).as(unchanged).isFalse();
+      assertThat(report(unchanged).hasWrites()).as(unchanged).isFalse();
     }
     BackupRecords gone = report("listed: true location: 'here'");
     assertThat(gone.delete()).containsExactly(helpers.backups.getFirst());

@@ -186,7 +186,7 @@ class StagingTest {
   @Test
   void membersThatSomebodyStartsDuringTheSwapDoNotUndoTheRestore() {
     ask(TO_REVISION);
-    while (Restores.toStartFrom(ModelViews.of(cluster)).isEmpty()) {
+    while (Restores.awaitingActivation(ModelViews.of(cluster)).isEmpty()) {
       live(1);
     }
     cluster.setReplicas = Optional.of(3);
@@ -224,7 +224,7 @@ class StagingTest {
   void aClusterThatIsDownIsRestoredEvenBehindAWaitingTask(boolean firstIsUnschedulable) {
     pods.keySet().forEach(cluster.lost::damage);
     if (firstIsUnschedulable) {
-      cluster.hindrances.put("config-0", "the pod is unschedulable");
+      cluster.podBlockers.put("config-0", "the pod is unschedulable");
     }
     cluster.tasks.ask("older", StoreTaskSpec.replaceMember("config", "config-1"));
     live(3);

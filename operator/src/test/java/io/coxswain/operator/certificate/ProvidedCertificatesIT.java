@@ -219,7 +219,7 @@ class ProvidedCertificatesIT {
 
   /// All have the same name, as when cert-manager renews one with a new key.
   private KeyedCertificate authority() {
-    return Issuer.authority(
+    return Issuer.createCa(
         "CN=company", now().minus(DAY.multipliedBy(100)), now().plus(DAY.multipliedBy(1000)));
   }
 

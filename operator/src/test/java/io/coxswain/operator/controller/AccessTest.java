@@ -235,7 +235,8 @@ class AccessTest {
   }
 
   private static ClusterView observe(KubernetesClient client, NodeWatch nodes) {
-    try (GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)))) {
+    try (GrpcStoreAdmin store =
+        new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(1)))) {
       Observer observer =
           new Observer(
               client,
@@ -281,7 +282,7 @@ class AccessTest {
     writer.create(StatefulSets.desired(view, version, 3));
     StatefulSetView set = view.statefulSet().orElseThrow();
     writer.resize(view.names(), set, 4);
-    writer.retemplate(view.names(), set, StatefulSets.template(view, version, ""));
+    writer.updateTemplate(view.names(), set, StatefulSets.template(view, version, ""));
     PodView pod = view.pods().values().iterator().next();
     writer.evict(view.names(), pod);
     writer.delete(view.names(), pod);
@@ -294,8 +295,8 @@ class AccessTest {
     writer.writeStatus(cluster.tasks.all.getFirst(), StoreTaskStatus.UNWRITTEN);
     EventWriter events = new EventWriter(client, Clock.systemUTC());
     EventWriter.Subject subject = new EventWriter.Subject("demo", "config", "u");
-    events.normal(subject, Reason.CLUSTER_CREATED, "for the record");
-    events.failure(subject, Reason.ACT_FAILED, "for the record", "step", 2);
+    events.emitNormal(subject, Reason.CLUSTER_CREATED, "for the record");
+    events.emitWarning(subject, Reason.ACT_FAILED, "for the record", "step", 2);
   }
 
   private static void writeForHelpers(KubernetesClient client) {
@@ -310,9 +311,9 @@ class AccessTest {
             DesiredObjects.of(view, ModelWorld.SETTINGS).apply(),
             List.of(surplus("Deployment"), surplus("Service"), surplus("PersistentVolumeClaim")),
             List.of()));
-    writer.createPlain(StatefulSets.firstClaim(view));
-    writer.createPlain(
-        AuxiliaryObjects.restoring(
+    writer.createObject(StatefulSets.firstClaim(view));
+    writer.createObject(
+        AuxiliaryObjects.restorePod(
             view,
             RestoreStatusBuilder.builder()
                 .id("1")
@@ -322,7 +323,7 @@ class AccessTest {
                 .build(),
             new RestoreSource.Stored(
                 BackupStorageSpecBuilder.builder().claimName("b").build(), List.of())));
-    writer.createPlain(BackupMirror.scheduled(view.names(), "one", "1"));
+    writer.createObject(BackupMirror.newScheduledBackup(view.names(), "one", "1"));
     BackupView backup =
         new BackupView(
             view.names(),

@@ -43,10 +43,10 @@ class DeletedDuringAPassTest {
     LeaderWatcher.Listener nobody =
         new LeaderWatcher.Listener() {
           @Override
-          public void wake(ClusterNames names) {}
+          public void triggerReconcile(ClusterNames names) {}
 
           @Override
-          public void forgotten(ClusterNames names) {}
+          public void onExpired(ClusterNames names) {}
         };
     return new StoreClusterReconciler(
         pass,

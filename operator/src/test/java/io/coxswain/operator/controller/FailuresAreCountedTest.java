@@ -36,6 +36,6 @@ class FailuresAreCountedTest {
 
   private static void fail(EventWriter events, String what, int times) {
     EventWriter.Subject cluster = new EventWriter.Subject("demo", "config", "uid");
-    events.failure(cluster, Reason.ACT_FAILED, "refused", what, times);
+    events.emitWarning(cluster, Reason.ACT_FAILED, "refused", what, times);
   }
 }

@@ -28,14 +28,14 @@ class FindingEventsTest {
       server.populate();
       server.refuse(COUNT, 404, "no such event");
 
-      TimingEvents.tell(events, CLUSTER, slowDisks(), slowDisks("config-1"));
-      TimingEvents.tell(events, CLUSTER, slowDisks("config-1"), slowDisks("config-1", "config-2"));
+      TimingEvents.emit(events, CLUSTER, slowDisks(), slowDisks("config-1"));
+      TimingEvents.emit(events, CLUSTER, slowDisks("config-1"), slowDisks("config-1", "config-2"));
       assertThat(server.sent(CREATE).stream().map(FindingEventsTest::name))
           .as("both began in the same second")
           .hasSize(2)
           .doesNotHaveDuplicates();
 
-      TimingEvents.tell(events, CLUSTER, slowDisks("config-1", "config-2"), slowDisks("config-2"));
+      TimingEvents.emit(events, CLUSTER, slowDisks("config-1", "config-2"), slowDisks("config-2"));
       assertThat(server.sent(CREATE))
           .hasSize(3)
           .last()

@@ -26,7 +26,7 @@ class FreshnessTest {
   }
 
   private Duration after(Decision decision) {
-    return Freshness.of(ModelViews.of(cluster), decision, cluster.status);
+    return Freshness.cacheTtl(ModelViews.of(cluster), decision, cluster.status);
   }
 
   @Test
@@ -42,9 +42,9 @@ class FreshnessTest {
 
   @Test
   void whatNoWatchTellsOfIsLookedForAtEveryPass() {
-    cluster.hindrances.put("config-1", "no node takes it");
+    cluster.podBlockers.put("config-1", "no node takes it");
     assertThat(after(WAIT)).isZero();
-    cluster.hindrances.clear();
+    cluster.podBlockers.clear();
     cluster.setReplicas = Optional.of(4);
     assertThat(after(WAIT)).as("a pod is missing").isZero();
     cluster.setReplicas = Optional.of(3);

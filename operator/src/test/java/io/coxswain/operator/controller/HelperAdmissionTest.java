@@ -194,10 +194,10 @@ class HelperAdmissionTest {
             .withMetadata(agent.getMetadata())
             .withSpec(agent.getSpec().getTemplate().getSpec())
             .build();
-    new KubernetesWriter(client).createPlain(pod);
+    new KubernetesWriter(client).createObject(pod);
     requireWritableLayer(Serialization.unmarshal(stored, Pod.class).getSpec());
     policy = Policy.requiringReadOnlyRoot(403);
-    new KubernetesWriter(client).createPlain(pod);
+    new KubernetesWriter(client).createObject(pod);
     requireEmptyDir(Serialization.unmarshal(stored, Pod.class).getSpec());
   }
 

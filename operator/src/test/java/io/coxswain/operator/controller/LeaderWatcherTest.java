@@ -33,12 +33,12 @@ class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener
   }
 
   @Override
-  public void wake(ClusterNames names) {
+  public void triggerReconcile(ClusterNames names) {
     heard.add("woken");
   }
 
   @Override
-  public void forgotten(ClusterNames names) {
+  public void onExpired(ClusterNames names) {
     heard.add("forgotten");
   }
 
@@ -47,7 +47,7 @@ class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener
     new ModelWorld(cluster).pass();
     known = new Lead(cluster.term, cluster.leader.orElseThrow());
     pulse.watch(ModelViews.of(cluster));
-    pulse.beat();
+    pulse.renewWatches();
     calls.getFirst().accept(known);
     assertThat(heard).as("what the pass has seen is no news").isEmpty();
   }
@@ -64,14 +64,14 @@ class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener
 
   @Test
   void aMemberThatIsLostIsCalledAgain() {
-    pulse.beat();
+    pulse.renewWatches();
     assertThat(calls).hasSize(1);
     losses.getFirst().run();
     assertThat(heard).containsExactly("woken");
-    pulse.beat();
+    pulse.renewWatches();
     losses.getLast().run();
     assertThat(heard).as("it is still lost").containsExactly("woken");
-    pulse.beat();
+    pulse.renewWatches();
     assertThat(calls).hasSize(3);
     calls.getLast().accept(known);
     assertThat(heard).as("it is back").containsExactly("woken", "woken");
@@ -80,9 +80,9 @@ class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener
   @Test
   void nobodyIsHeardOfAClusterThatIsGone() {
     cluster.upMillis += Duration.ofMinutes(11).toMillis();
-    pulse.beat();
+    pulse.renewWatches();
     assertThat(heard).containsExactly("stopped", "forgotten");
-    pulse.beat();
+    pulse.renewWatches();
     assertThat(calls).hasSize(1);
   }
 }

@@ -21,14 +21,14 @@ final class ObservedApiServer implements AutoCloseable {
 
   final RecordingApiServer server = new RecordingApiServer();
   final KubernetesClient client = server.client();
-  final GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
+  final GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(1)));
   private final NodeWatch nodes = new NodeWatch(client, () -> 0);
   final Observer observer =
       new Observer(
           client,
           nodes,
           new MemberPoll(store, Runnable::run),
-          Ownership.WORDS,
+          Ownership.FORMATS,
           Clock.systemUTC(),
           () -> 0,
           Platform.UPSTREAM);

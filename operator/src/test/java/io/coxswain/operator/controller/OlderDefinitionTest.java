@@ -37,20 +37,21 @@ class OlderDefinitionTest {
         REFUSAL
             + "errors:\n  .status.lastReplacement: field not declared in schema\n"
             + "  .status.members[name=\"config-0\"].zone: field not declared in schema";
-    assertThat(definition.learns(refusal)).isTrue();
+    assertThat(definition.recordUnknownFields(refusal)).isTrue();
     assertThat(definition.pruned(status))
         .isEqualTo(
             json(
                 """
                 {"ready": "3/3", "members": [{"name": "config-0"}, {"name": "config-1"}]}
                 """));
-    assertThat(definition.learns(refusal)).as("the same again").isFalse();
+    assertThat(definition.recordUnknownFields(refusal)).as("the same again").isFalse();
   }
 
   @Test
   void withoutTheFeatureLevelFieldNothingIsRaisedOrWrittenAgain() {
     OlderDefinition definition = new OlderDefinition();
-    definition.learns(REFUSAL + ".status.version.featureLevel: field not declared in schema");
+    definition.recordUnknownFields(
+        REFUSAL + ".status.version.featureLevel: field not declared in schema");
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelWorld world = new ModelWorld(cluster);
     cluster.version = "0.3.0";
@@ -72,6 +73,6 @@ class OlderDefinitionTest {
 
   @Test
   void anyOtherRefusalStands() {
-    assertThat(new OlderDefinition().learns("the object has been modified")).isFalse();
+    assertThat(new OlderDefinition().recordUnknownFields("the object has been modified")).isFalse();
   }
 }

@@ -14,7 +14,7 @@ class PollIntervalTest {
     var random = new Random(1);
 
     var millis =
-        LongStream.generate(() -> PollInterval.among(clusters, random).toMillis())
+        LongStream.generate(() -> PollInterval.forClusterCount(clusters, random).toMillis())
             .limit(1000)
             .summaryStatistics();
 

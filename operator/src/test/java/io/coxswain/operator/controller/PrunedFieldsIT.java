@@ -92,7 +92,7 @@ class PrunedFieldsIT {
   /// One reconcile of a newly started operator. Returns the condition `SpecAccepted`.
   private String reconcile() {
     KubernetesWriter writer = new KubernetesWriter(api.client);
-    api.observer.changed(ObservedApiServer.CONFIG);
+    api.observer.invalidateCache(ObservedApiServer.CONFIG);
     var _ =
         new ReconcilePass(
                 new ReconcilePass.Tools(

@@ -73,7 +73,7 @@ class RewrittenImageTest {
 
   private void retemplate() {
     new KubernetesWriter(client)
-        .retemplate(view.names(), view.statefulSet().orElseThrow(), new PodTemplateSpec());
+        .updateTemplate(view.names(), view.statefulSet().orElseThrow(), new PodTemplateSpec());
   }
 
   @Test

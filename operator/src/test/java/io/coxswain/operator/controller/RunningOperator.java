@@ -19,7 +19,7 @@ public final class RunningOperator implements AutoCloseable {
   private final OperatorMetrics metrics = new OperatorMetrics("1.2.3");
   private final KubernetesClient client = server.client(new ApiRequestTimer(metrics));
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
+      new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(1)));
   private final StoreClusterController controller =
       new StoreClusterController(
           client, Platform.UPSTREAM, store, ModelWorld.SETTINGS, Clock.systemUTC(), metrics);

@@ -100,7 +100,7 @@ class ServerSideApplyTest {
         new KubernetesClientBuilder()
             .withConfig(Config.fromKubeconfig(new File(kubeconfig)))
             .build();
-    store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
+    store = new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(1)));
     client
         .resource(
             new NamespaceBuilder()
@@ -383,7 +383,7 @@ class ServerSideApplyTest {
             client,
             new NodeWatch(client, () -> 0),
             new MemberPoll(store, Runnable::run),
-            Ownership.WORDS,
+            Ownership.FORMATS,
             Clock.systemUTC(),
             () -> 0,
             Platform.UPSTREAM);

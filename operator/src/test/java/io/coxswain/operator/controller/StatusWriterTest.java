@@ -18,7 +18,7 @@ class StatusWriterTest {
       for (long now = hour * HOUR; now < (hour + 1) * HOUR; now += 10_000) {
         StatusChange wavering =
             random.nextInt(3) == 0 ? StatusChange.JUDGEMENT : StatusChange.NUMBERS;
-        written += ledger.admits(wavering, now) ? 1 : 0;
+        written += ledger.tryAcquire(wavering, now) ? 1 : 0;
       }
       assertThat(written).as("hour %d", hour).isBetween(5, 10);
     }
@@ -27,11 +27,11 @@ class StatusWriterTest {
   @Test
   void whatAPersonActsOnIsWrittenAtOnce() {
     StatusWriter.Ledger ledger = new StatusWriter.Ledger();
-    assertThat(ledger.admits(StatusChange.MEANINGFUL, 0)).isTrue();
-    assertThat(ledger.admits(StatusChange.MEANINGFUL, 1)).isTrue();
-    assertThat(ledger.admits(StatusChange.NONE, 2)).isFalse();
-    assertThat(ledger.admits(StatusChange.NUMBERS, 3)).isFalse();
-    assertThat(ledger.admits(StatusChange.JUDGEMENT, 4))
+    assertThat(ledger.tryAcquire(StatusChange.MEANINGFUL, 0)).isTrue();
+    assertThat(ledger.tryAcquire(StatusChange.MEANINGFUL, 1)).isTrue();
+    assertThat(ledger.tryAcquire(StatusChange.NONE, 2)).isFalse();
+    assertThat(ledger.tryAcquire(StatusChange.NUMBERS, 3)).isFalse();
+    assertThat(ledger.tryAcquire(StatusChange.JUDGEMENT, 4))
         .as("the first judgement of the hour does not wait")
         .isTrue();
   }

@@ -22,7 +22,7 @@ class StoreTaskWatchTest {
   private final BlockingQueue<ClusterNames> woken = new LinkedBlockingQueue<>();
   private final StoreTaskWatch watch =
       new StoreTaskWatch(api.client, api.observer, woken::add, Clock.systemUTC(), () -> 0);
-  private final Runnable check = watch.follow(Optional.of("demo"));
+  private final Runnable check = watch.subscribe(Optional.of("demo"));
 
   /// Without an informer each request is checked exactly once per run, on the test's thread.
   StoreTaskWatchTest() throws IOException {

@@ -36,7 +36,7 @@ final class ChangedVolume {
     requestedBytes = volume.requestedBytes();
     capacityBytes = volume.capacityBytes();
     expansion = volume.expansion();
-    goesWithTheCluster = volume.goesWithTheCluster();
+    goesWithTheCluster = volume.deletedWithCluster();
     deletedAt = volume.deletedAt();
   }
 

@@ -96,7 +96,7 @@ public final class HostileKubernetes implements LongConsumer {
 
     /// As long as the spec asks for TLS, also after the StoreCluster was deleted and applied again.
     private void requireTheSameCa() {
-      ObjectView.Key key = new ObjectView.Key("Secret", cluster.names.memberAuthoritySecret());
+      ObjectView.Key key = new ObjectView.Key("Secret", cluster.names.memberCaSecret());
       Optional<SecretView> now = Optional.ofNullable(cluster.secrets.get(key.name()));
       require(cluster.tls == null || ca.isEmpty() || ca.equals(now), "the cluster has lost its CA");
       boolean ours =

@@ -160,7 +160,7 @@ public final class ModelActs {
     }
     cluster.setReplicas = Optional.of(replicas);
     cluster.setMadeFrom = Optional.of(MadeFrom.fingerprint(cluster.spec()));
-    cluster.setVolumesFrom = Optional.of(MadeFrom.volumes(cluster.spec()));
+    cluster.setVolumesFrom = Optional.of(MadeFrom.storageFingerprint(cluster.spec()));
     cluster.setStorage = cluster.spec().storage();
     cluster.orphaned = false;
     retemplate("");
@@ -355,7 +355,7 @@ public final class ModelActs {
         demand(
             cluster.transport(called.pod).filter(port -> !takes(port, called.tls)).isEmpty()
                 && (!called.tls
-                    || cluster.transport(caller.pod).filter(port -> !port.takesTls()).isEmpty()),
+                    || cluster.transport(caller.pod).filter(port -> !port.acceptsTls()).isEmpty()),
             "%s can't call %s %s TLS",
             caller.pod,
             called.pod,
@@ -365,7 +365,7 @@ public final class ModelActs {
   }
 
   private static boolean takes(Transport port, boolean tls) {
-    return tls ? port.takesTls() : port.takesPlaintext();
+    return tls ? port.acceptsTls() : port.acceptsPlaintext();
   }
 
   private Outcome add(String pod, long index) {

@@ -113,7 +113,7 @@ public final class ModelCluster {
   public boolean adoptExisting;
   public @Nullable RetentionSpec retention;
   public List<String> specProblems = List.of();
-  public final SortedMap<String, String> hindrances = new TreeMap<>();
+  public final SortedMap<String, String> podBlockers = new TreeMap<>();
 
   /// Steps that fail whenever they are tried.
   public Predicate<Step> refuses = _ -> false;
@@ -360,7 +360,7 @@ public final class ModelCluster {
             object instanceof Deployment deployment
                 ? ModelHelpers.arguments(deployment)
                 : List.of()));
-    if (ConfigMaps.isTaken(object)) {
+    if (ConfigMaps.isAdoptionPatch(object)) {
       return version;
     }
     if (object instanceof Deployment deployment) {

@@ -125,8 +125,8 @@ public final class ModelHelpers {
   private AuxiliaryPodView running(AuxiliaryPod kind, MessageLite report) {
     PodView pod =
         new PodView(
-            kind.word(),
-            kind.word(),
+            kind.label(),
+            kind.label(),
             Optional.of("another-node").filter(_ -> backupsOnAnotherNode),
             Optional.of("10.0.0.2"),
             false,
@@ -177,7 +177,7 @@ public final class ModelHelpers {
     switch (step) {
       case Step.CreateFirstVolume _ -> {
         cluster.setStorage = cluster.spec().storage();
-        cluster.setVolumesFrom = Optional.of(MadeFrom.volumes(cluster.spec()));
+        cluster.setVolumesFrom = Optional.of(MadeFrom.storageFingerprint(cluster.spec()));
         cluster.volumes.putIfAbsent(
             cluster.names.volume(first),
             cluster.disks.volume(first, ModelCluster.UID, ByteSize.parse(cluster.storage)));
@@ -188,7 +188,7 @@ public final class ModelHelpers {
         }
         restoring =
             new ModelRestorePod(
-                cluster, AuxiliaryObjects.restoring(ModelViews.of(cluster), status, source));
+                cluster, AuxiliaryObjects.restorePod(ModelViews.of(cluster), status, source));
       }
       case Step.DeleteRestorePod(PodView pod) -> {
         if (restoring != null && restoring.view().pod().uid().equals(pod.uid())) {

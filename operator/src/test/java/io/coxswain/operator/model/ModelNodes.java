@@ -118,8 +118,8 @@ public final class ModelNodes {
             .flatMap(VolumeView::place);
     return byName.values().stream()
         .filter(node -> !node.cordoned() && !node.outOfService())
-        .filter(node -> NodeRules.admits(pods, node))
-        .filter(node -> place.filter(from -> !NodeRules.admits(from.nodes(), node)).isEmpty())
+        .filter(node -> NodeRules.matches(pods, node))
+        .filter(node -> place.filter(from -> !NodeRules.matches(from.nodes(), node)).isEmpty())
         .map(NodeView::name)
         .min(
             Comparator.comparingLong(node -> homes.values().stream().filter(node::equals).count()));

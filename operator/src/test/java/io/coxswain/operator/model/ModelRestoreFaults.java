@@ -74,7 +74,7 @@ final class ModelRestoreFaults {
           // Staging discards an earlier restore that no member has started from (docs/limits.md).
           cluster.status.openRecovery().isEmpty()
                   && cluster.tasks.all.removeIf(
-                      task -> task.isOpen() && task.spec().restore() != null)
+                      task -> task.isUnfinished() && task.spec().restore() != null)
               ? "the open restore tasks are deleted"
               : "";
     };

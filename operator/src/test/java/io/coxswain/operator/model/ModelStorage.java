@@ -146,7 +146,7 @@ public final class ModelStorage {
           volume.memberId = Optional.of(mark.memberId().toString());
           volume.clusterId = Optional.of(mark.clusterId().toString());
           volume.transport = mark.transport();
-          volume.goesWithTheCluster = mark.goesWithTheCluster();
+          volume.goesWithTheCluster = mark.deletedWithCluster();
         });
   }
 

@@ -66,7 +66,7 @@ public final class ModelTasks {
 
   /// What was asked for and is not over.
   public List<TaskView> open() {
-    return all.stream().filter(TaskView::isOpen).toList();
+    return all.stream().filter(TaskView::isUnfinished).toList();
   }
 
   /// Writes the status of a task; answers whether it was still the one that was read.

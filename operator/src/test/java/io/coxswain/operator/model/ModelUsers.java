@@ -136,13 +136,13 @@ public final class ModelUsers {
       }
       case AuthChange.Grant(String role, Permission permission) -> {
         List<Permission> granted = new ArrayList<>(Objects.requireNonNull(roles.get(role)));
-        granted.removeIf(permission::hasKeysOf);
+        granted.removeIf(permission::hasSameRange);
         granted.add(permission);
         roles.put(role, granted);
       }
       case AuthChange.Revoke(String role, Permission permission) -> {
         List<Permission> granted = new ArrayList<>(Objects.requireNonNull(roles.get(role)));
-        granted.removeIf(permission::hasKeysOf);
+        granted.removeIf(permission::hasSameRange);
         roles.put(role, granted);
       }
       case AuthChange.AddUser(String user, Optional<String> password) -> {

@@ -75,7 +75,7 @@ public final class ModelViews {
                     false)))
         .genesis(cluster.genesis)
         .pods(pods)
-        .hindrances(cluster.hindrances)
+        .podBlockers(cluster.podBlockers)
         .volumes(cluster.volumes)
         .nodes(cluster.nodes.all())
         .platform(cluster.nodes.platform)
@@ -144,7 +144,7 @@ public final class ModelViews {
         .flatMap(cluster::member)
         .flatMap(member ->
             Optional.ofNullable(answers.get(member.pod))
-                .flatMap(answer -> answer.answer())
+                .flatMap(answer -> answer.response())
                 .map(report ->
                     new LeaderView(
                         member.pod,

@@ -190,15 +190,15 @@ public final class ModelWorld {
     }
     cluster.memory = MemoryUpdate.of(view, applied);
     if (decision instanceof Decision.Act(var step, var _, var _)) {
-      cluster.memory = Refusals.noted(cluster.memory, view, step, outcome.refusal());
+      cluster.memory = Refusals.withOutcome(cluster.memory, view, step, outcome.refusal());
     }
-    planner.answers(view, refused(view, desired), decision).stream()
+    planner.taskStatuses(view, refused(view, desired), decision).stream()
         .filter(answer -> !TaskStatuses.of(answer, view.now()).equals(answer.task().status()))
         .forEach(answer -> wire.carry(() -> cluster.tasks.tell(answer)));
   }
 
   private RefusedObjects refused(ClusterView view, DesiredObjects desired) {
-    Map<ObjectView.Key, String> refused = new HashMap<>(refused(desired).words());
+    Map<ObjectView.Key, String> refused = new HashMap<>(refused(desired).errors());
     refused.putAll(view.unreadable());
     return new RefusedObjects(refused);
   }

@@ -186,7 +186,7 @@ class JoinSitesIT {
     world.sites.forEach(site -> site.kubernetes.mountSeconds = 60);
     X509Certificate old = west.kubernetes.peerSecret().trusted().getFirst();
     west.edit("{tls: {authorityTrustDelay: '2m'}}");
-    west.kubernetes.delete(new ObjectView.Key("Secret", west.names.memberAuthoritySecret()));
+    west.kubernetes.delete(new ObjectView.Key("Secret", west.names.memberCaSecret()));
 
     world.await(
         "no site trusts the old CA",

@@ -174,7 +174,7 @@ final class ModelSite {
         .statefulSet(kubernetes.statefulSet)
         .genesis(kubernetes.genesis)
         .pods(pods)
-        .hindrances(new TreeMap<>())
+        .podBlockers(new TreeMap<>())
         .volumes(volumes)
         .nodes(
             pods().stream()

@@ -62,7 +62,7 @@ final class Network {
   }
 
   Optional<StoreMember> dial(StorePod from, String url) {
-    return dial(from.site, from.mounted, URI.create(url).getHost()).answer();
+    return dial(from.site, from.mounted, URI.create(url).getHost()).response();
   }
 
   private static Identity parse(SecretView secret) {

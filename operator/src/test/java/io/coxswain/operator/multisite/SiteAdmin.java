@@ -41,7 +41,7 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
             site,
             new SecretView(identity.certificate(), identity.key(), identity.trusted()),
             endpoint.host());
-    return peer.answer()
+    return peer.response()
             .flatMap(member -> member.pod)
             .filter(pod -> pod.siteFlags().getName().isEmpty())
             .isPresent()
@@ -52,9 +52,9 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
   private <T> Answer<T> call(Endpoint endpoint, Function<StoreMember, Answer<T>> request) {
     Answer<StoreMember> connected = connect(endpoint);
     return connected
-        .answer()
+        .response()
         .map(request)
-        .orElseGet(() -> new Answer.Unreachable<>(connected.silence()));
+        .orElseGet(() -> new Answer.Unreachable<>(connected.failureReason()));
   }
 
   private <T> Answer<T> withQuorum(Endpoint endpoint, Function<StoreMember, Answer<T>> request) {
@@ -79,7 +79,7 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
   }
 
   @Override
-  public StoreAdmin following(long electionMillis) {
+  public StoreAdmin forElectionTimeout(long electionMillis) {
     return this;
   }
 
@@ -94,7 +94,7 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
   }
 
   @Override
-  public Answer<ReadProof> confirm(Endpoint endpoint) {
+  public Answer<ReadProof> confirmLeader(Endpoint endpoint) {
     return withQuorum(
         endpoint, member -> new Answer.Answered<>(new ReadProof(member.id, member.group.term)));
   }
@@ -167,12 +167,12 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
   }
 
   @Override
-  public Answer<AuthState> auth(Endpoint endpoint) {
+  public Answer<AuthState> describeAuth(Endpoint endpoint) {
     return call(endpoint, member -> new Answer.Answered<>(member.group.users.state()));
   }
 
   @Override
-  public Answer<List<Tenant>> tenants(Endpoint endpoint) {
+  public Answer<List<Tenant>> listTenants(Endpoint endpoint) {
     throw new AssertionError("no member in this model reports limits");
   }
 

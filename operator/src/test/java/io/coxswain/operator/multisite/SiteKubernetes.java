@@ -124,7 +124,7 @@ final class SiteKubernetes {
                 version.image(),
                 false,
                 true,
-                Optional.of(MadeFrom.volumes(view.spec())),
+                Optional.of(MadeFrom.storageFingerprint(view.spec())),
                 Optional.empty(),
                 ByteSize.parse(view.spec().storage().size()),
                 false));

@@ -143,14 +143,14 @@ final class SiteOperator {
     Outcome outcome = new Outcome.Idle();
     if (decision instanceof Decision.Act act) {
       outcome = take(steps, act.step());
-      memory = Refusals.noted(memory, view, act.step(), outcome.refusal());
+      memory = Refusals.withOutcome(memory, view, act.step(), outcome.refusal());
     }
     StoreClusterStatus status = StatusAssembler.assemble(view, decision, outcome);
     if (view.generation() == site.generation && !status.equals(site.status)) {
       wire.carry(() -> site.status = ReadBack.of(site.names, status));
     }
     if (!view.tasks().orElseThrow().isEmpty()) {
-      PLANNER.answers(view, refused, decision).forEach(site.tasks::write);
+      PLANNER.taskStatuses(view, refused, decision).forEach(site.tasks::write);
     }
     restedAt = decision instanceof Decision.Rest ? view.upMillis() / 1000 : 0;
     dueAt =

@@ -41,7 +41,7 @@ record SiteSteps(ModelSite site, ClusterView view, String owner) {
           onVolume(seen, volume -> volume.succeededTasks = lines);
       case Step.DeleteVolume(var seen) -> onVolume(seen, this::delete);
       default ->
-          inStore(step).answer().isPresent()
+          inStore(step).response().isPresent()
               ? new Outcome.Done()
               : new Outcome.NotDone("the store did not accept it");
     };
@@ -76,7 +76,7 @@ record SiteSteps(ModelSite site, ClusterView view, String owner) {
       case Step.ChangeUsers(var task) ->
           task.changes().stream()
               .<Answer<?>>map(change -> store.change(local(site.names.pod(0)), change))
-              .filter(answer -> answer.answer().isEmpty())
+              .filter(answer -> answer.response().isEmpty())
               .findFirst()
               .orElseGet(() -> new Answer.Answered<>(task));
       default -> throw new AssertionError("unexpected step " + step.key());

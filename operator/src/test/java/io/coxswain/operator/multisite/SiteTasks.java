@@ -39,12 +39,12 @@ final class SiteTasks {
   /// Creates a task, runs until it has finished, and returns `PHASE: MESSAGE`.
   String run(String fields) {
     String name = create(fields);
-    site.world.await(name + " has finished", () -> !get(name).isOpen());
+    site.world.await(name + " has finished", () -> !get(name).isUnfinished());
     return get(name).status().phase() + ": " + get(name).status().message();
   }
 
   List<TaskView> open() {
-    return byName.values().stream().filter(TaskView::isOpen).toList();
+    return byName.values().stream().filter(TaskView::isUnfinished).toList();
   }
 
   boolean givesUp(String other) {

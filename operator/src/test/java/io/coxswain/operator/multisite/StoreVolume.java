@@ -44,7 +44,7 @@ final class StoreVolume {
         set.volumeBytes(),
         VolumeExpansion.NONE,
         Optional.empty(),
-        mark.filter(VolumeMark::goesWithTheCluster).isPresent(),
+        mark.filter(VolumeMark::deletedWithCluster).isPresent(),
         deletedAt);
   }
 }

@@ -52,7 +52,7 @@ class MemberPollTest {
     try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
       SortedMap<String, Answer<MemberReport>> answers =
           new MemberPoll(new Members(leads, never, MemberDeadlines.IN_CLUSTER), calls)
-              .ask(PODS, StoreAccess.PLAINTEXT, 0);
+              .poll(PODS, StoreAccess.PLAINTEXT, 0);
       assertThat(answers.get("config-0")).isEqualTo(leads);
       assertThat(answers.get("config-1")).isInstanceOf(Answer.Unreachable.class);
       assertThat(answers.get("config-2")).isInstanceOf(Answer.NotAsked.class);
@@ -64,12 +64,12 @@ class MemberPollTest {
   @Timeout(60)
   void aFarMemberIsAwaitedWhenTheElectionTimeoutIsLong() {
     CountDownLatch far = new CountDownLatch(1);
-    MemberDeadlines impatient = MemberDeadlines.all(Duration.ZERO);
+    MemberDeadlines impatient = MemberDeadlines.uniform(Duration.ZERO);
     CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(far::countDown);
     try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
       SortedMap<String, Answer<MemberReport>> answers =
           new MemberPoll(new Members(leadersReport(), far, impatient), calls)
-              .ask(PODS, StoreAccess.PLAINTEXT, 15_000);
+              .poll(PODS, StoreAccess.PLAINTEXT, 15_000);
 
       assertThat(answers.get("config-1")).isEqualTo(new Answer.Unreachable<>("too late"));
     }
@@ -104,7 +104,7 @@ class MemberPollTest {
 
   private static Answer<MemberReport> leadersReport() {
     return ModelViews.of(ModelCluster.atRest(3)).answers().values().stream()
-        .filter(said -> said.answer().filter(report -> report.raft().leading()).isPresent())
+        .filter(said -> said.response().filter(report -> report.raft().leading()).isPresent())
         .findFirst()
         .orElseThrow();
   }
@@ -129,8 +129,8 @@ class MemberPollTest {
       Answer<MemberReport> first, CountDownLatch others, MemberDeadlines deadlines)
       implements StoreAdmin {
     @Override
-    public StoreAdmin following(long electionMillis) {
-      return new Members(first, others, deadlines.following(electionMillis));
+    public StoreAdmin forElectionTimeout(long electionMillis) {
+      return new Members(first, others, deadlines.forElectionTimeout(electionMillis));
     }
 
     @Override
@@ -162,13 +162,13 @@ class MemberPollTest {
     }
 
     @Override
-    public Answer<ReadProof> confirm(Endpoint member) {
-      MemberReport report = first.answer().orElseThrow();
+    public Answer<ReadProof> confirmLeader(Endpoint member) {
+      MemberReport report = first.response().orElseThrow();
       return new Answer.Answered<>(new ReadProof(report.memberId(), report.raft().term()));
     }
 
     @Override
-    public Answer<List<Tenant>> tenants(Endpoint member) {
+    public Answer<List<Tenant>> listTenants(Endpoint member) {
       return new Answer.Unreachable<>("timed out");
     }
 
@@ -209,7 +209,7 @@ class MemberPollTest {
     }
 
     @Override
-    public Answer<AuthState> auth(Endpoint member) {
+    public Answer<AuthState> describeAuth(Endpoint member) {
       return new Answer.NotAsked<>("not of interest here");
     }
 

@@ -75,7 +75,7 @@ public final class ObservedRestorePod {
 
   private void set(String phase, ContainerState state, @Nullable ContainerState last) {
     ContainerStatus own = new ContainerStatus();
-    own.setName(AuxiliaryPod.RESTORE.word());
+    own.setName(AuxiliaryPod.RESTORE.label());
     own.setRestartCount(failures);
     own.setState(state);
     own.setLastState(last);

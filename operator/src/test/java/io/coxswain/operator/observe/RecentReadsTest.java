@@ -48,51 +48,51 @@ class RecentReadsTest {
   }
 
   private void read() {
-    long turn = reads.begin(CONFIG, 0);
-    assertThat(reads.of(CONFIG, 0)).as("while it is being read").isEmpty();
-    reads.end(CONFIG, turn, found());
-    assertThat(reads.of(CONFIG, 0)).as("before anybody said for how long").isEmpty();
-    reads.keep(CONFIG, MILLIS_MAX);
-    assertThat(reads.of(CONFIG, 0)).isPresent();
+    long turn = reads.beginRead(CONFIG, 0);
+    assertThat(reads.get(CONFIG, 0)).as("while it is being read").isEmpty();
+    reads.completeRead(CONFIG, turn, found());
+    assertThat(reads.get(CONFIG, 0)).as("before anybody said for how long").isEmpty();
+    reads.setTtl(CONFIG, MILLIS_MAX);
+    assertThat(reads.get(CONFIG, 0)).isPresent();
   }
 
   @Test
   void theyServeUntilAWatchTellsOfAChange() {
     read();
-    reads.changed(CONFIG);
-    assertThat(reads.of(CONFIG, 0)).isEmpty();
+    reads.invalidate(CONFIG);
+    assertThat(reads.get(CONFIG, 0)).isEmpty();
     read();
-    reads.seen(CONFIG, "1");
-    assertThat(reads.of(CONFIG, 0)).isPresent();
-    reads.seen(CONFIG, "2");
-    assertThat(reads.of(CONFIG, 0)).isEmpty();
+    reads.invalidateIfStale(CONFIG, "1");
+    assertThat(reads.get(CONFIG, 0)).isPresent();
+    reads.invalidateIfStale(CONFIG, "2");
+    assertThat(reads.get(CONFIG, 0)).isEmpty();
   }
 
   @Test
   void aChangeWhileReadingMakesThemWorthless() {
-    long turn = reads.begin(CONFIG, 0);
-    reads.changed(CONFIG);
-    reads.end(CONFIG, turn, found());
-    reads.keep(CONFIG, MILLIS_MAX);
-    assertThat(reads.of(CONFIG, 0)).isEmpty();
+    long turn = reads.beginRead(CONFIG, 0);
+    reads.invalidate(CONFIG);
+    reads.completeRead(CONFIG, turn, found());
+    reads.setTtl(CONFIG, MILLIS_MAX);
+    assertThat(reads.get(CONFIG, 0)).isEmpty();
   }
 
   @Test
   void theyServeForAsLongAsWasSaid() {
     read();
-    assertThat(reads.of(CONFIG, MILLIS_MAX - 1)).isPresent();
-    assertThat(reads.of(CONFIG, MILLIS_MAX)).isEmpty();
-    reads.keep(CONFIG, MILLIS_MAX + 1);
-    assertThat(reads.of(CONFIG, MILLIS_MAX)).isPresent();
-    reads.keep(CONFIG, 0);
-    assertThat(reads.of(CONFIG, 0)).isEmpty();
+    assertThat(reads.get(CONFIG, MILLIS_MAX - 1)).isPresent();
+    assertThat(reads.get(CONFIG, MILLIS_MAX)).isEmpty();
+    reads.setTtl(CONFIG, MILLIS_MAX + 1);
+    assertThat(reads.get(CONFIG, MILLIS_MAX)).isPresent();
+    reads.setTtl(CONFIG, 0);
+    assertThat(reads.get(CONFIG, 0)).isEmpty();
   }
 
   @Test
   void theStatusThatTheOperatorWritesIsNoChange() {
     read();
-    reads.written(CONFIG, version("2"));
-    reads.seen(CONFIG, "2");
-    assertThat(reads.of(CONFIG, 0).orElseThrow().cluster().resourceVersion()).isEqualTo("2");
+    reads.onStatusWritten(CONFIG, version("2"));
+    reads.invalidateIfStale(CONFIG, "2");
+    assertThat(reads.get(CONFIG, 0).orElseThrow().cluster().resourceVersion()).isEqualTo("2");
   }
 }

@@ -194,10 +194,9 @@ class RetainedSecretsTest {
           .isNotEmpty()
           .allMatch(secret -> secret.orphan() != deleted);
       assertThat(cluster.volumes.values())
-          .allMatch(volume -> volume.goesWithTheCluster() == deleted);
+          .allMatch(volume -> volume.deletedWithCluster() == deleted);
       assertThat(cluster.secrets).isEqualTo(content);
-      assertThat(DesiredObjects.of(ModelViews.of(cluster), ModelWorld.SETTINGS).isNothing())
-          .isTrue();
+      assertThat(DesiredObjects.of(ModelViews.of(cluster), ModelWorld.SETTINGS).isEmpty()).isTrue();
     }
   }
 }

@@ -43,12 +43,12 @@ class RetentionTest {
 
   @Test
   void allGoWithTheStoreClusterIfTheUserSaysSo() {
-    assertThat(cluster.volumes.values()).noneMatch(VolumeView::goesWithTheCluster);
+    assertThat(cluster.volumes.values()).noneMatch(VolumeView::deletedWithCluster);
     cluster.retention = new RetentionSpec(null, Policy.DELETE);
     assertThat(world.settle()).isTrue();
-    assertThat(cluster.volumes.values()).allMatch(VolumeView::goesWithTheCluster);
+    assertThat(cluster.volumes.values()).allMatch(VolumeView::deletedWithCluster);
     cluster.retention = null;
     assertThat(world.settle()).isTrue();
-    assertThat(cluster.volumes.values()).noneMatch(VolumeView::goesWithTheCluster);
+    assertThat(cluster.volumes.values()).noneMatch(VolumeView::deletedWithCluster);
   }
 }

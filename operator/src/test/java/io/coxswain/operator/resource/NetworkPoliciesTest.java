@@ -34,7 +34,7 @@ class NetworkPoliciesTest {
   }
 
   private List<NetworkPolicy> policies() {
-    return NetworkPolicies.guarding(ModelViews.of(cluster), ModelWorld.SETTINGS);
+    return NetworkPolicies.desired(ModelViews.of(cluster), ModelWorld.SETTINGS);
   }
 
   private static List<String> allowed(NetworkPolicy policy, int port) {

@@ -38,8 +38,10 @@ class ServiceAccountsTest {
     ServiceAccount present = with("registry");
     present.getImagePullSecrets().addFirst(new LocalObjectReference("dockercfg"));
     present.getMetadata().setResourceVersion("7");
-    assertThat(ServiceAccounts.keepingOthers(with("registry"), present)).isEqualTo(present);
-    assertThat(ServiceAccounts.keepingOthers(with("mirror"), present).getImagePullSecrets())
+    assertThat(ServiceAccounts.withExistingPullSecrets(with("registry"), present))
+        .isEqualTo(present);
+    assertThat(
+            ServiceAccounts.withExistingPullSecrets(with("mirror"), present).getImagePullSecrets())
         .extracting(LocalObjectReference::getName)
         .containsExactly("dockercfg", "mirror");
   }

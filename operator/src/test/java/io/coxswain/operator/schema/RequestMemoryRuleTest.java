@@ -27,9 +27,12 @@ class RequestMemoryRuleTest {
                 .formatted(bytes, resources),
             StoreClusterSpec.class);
     if (needed == null) {
-      assertThat(SpecRules.broken(spec)).isEmpty();
+      assertThat(SpecRules.violations(spec)).isEmpty();
     } else {
-      assertThat(SpecRules.broken(spec)).singleElement().asString().contains("at least " + needed);
+      assertThat(SpecRules.violations(spec))
+          .singleElement()
+          .asString()
+          .contains("at least " + needed);
     }
   }
 }

@@ -68,8 +68,8 @@ class StoreTaskReaderTest {
             status: {phase: Running, begun: {at: "2026-01-01T00:00:01Z", memberId: a1, term: 7}}
             """);
     assertThat(task.problems()).isEmpty();
-    assertThat(task.isAbout(new ClusterNames("demo", "config"))).isTrue();
-    assertThat(task.isAbout(new ClusterNames("other", "config"))).isFalse();
+    assertThat(task.targets(new ClusterNames("demo", "config"))).isTrue();
+    assertThat(task.targets(new ClusterNames("other", "config"))).isFalse();
     assertThat(task.deadline()).isEqualTo("2026-01-01T00:01:00Z");
     assertThat(task.status().phase()).isEqualTo(Phase.RUNNING);
   }

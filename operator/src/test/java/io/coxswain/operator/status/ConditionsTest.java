@@ -153,7 +153,7 @@ class ConditionsTest {
             "two pods that are gone without a word",
             c -> {
               refuseTwoPods(c);
-              c.hindrances.clear();
+              c.podBlockers.clear();
             },
             "Available",
             "False",
@@ -196,7 +196,7 @@ class ConditionsTest {
             "check the network"),
         story(
             "a pod without a node",
-            c -> c.hindrances.put("config-2", "the pod is unschedulable: 0/3 nodes are available"),
+            c -> c.podBlockers.put("config-2", "the pod is unschedulable: 0/3 nodes are available"),
             "Degraded",
             "True",
             "PodsHindered",
@@ -205,7 +205,7 @@ class ConditionsTest {
             "a member down whose pod gets no image",
             c -> {
               down(c, 2);
-              c.hindrances.put("config-2", "ImagePullBackOff: no such image");
+              c.podBlockers.put("config-2", "ImagePullBackOff: no such image");
             },
             "Degraded",
             "True",
@@ -426,7 +426,7 @@ class ConditionsTest {
     for (int ordinal = 1; ordinal <= 2; ordinal++) {
       down(cluster, ordinal);
       cluster.podReady.remove(cluster.names.pod(ordinal));
-      cluster.hindrances.put(cluster.names.pod(ordinal), "exceeded quota: team");
+      cluster.podBlockers.put(cluster.names.pod(ordinal), "exceeded quota: team");
     }
   }
 

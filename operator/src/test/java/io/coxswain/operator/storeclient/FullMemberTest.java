@@ -19,7 +19,7 @@ class FullMemberTest {
   private final ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final Endpoint member = new Endpoint("127.0.0.1", port.getLocalPort());
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(30)));
+      new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(30)));
   private final List<String> asked = new CopyOnWriteArrayList<>();
 
   FullMemberTest() throws IOException {}
@@ -72,7 +72,7 @@ class FullMemberTest {
   @Test
   void isHeardAllTheSame() {
     answerWith("200 OK", "{\"identity\":{\"member_id\":\"10\",\"of_the_future\":1}}");
-    assertThat(store.describe(member).answer().orElseThrow().memberId())
+    assertThat(store.describe(member).response().orElseThrow().memberId())
         .isEqualTo(new MemberId(10));
     assertThat(asked)
         .singleElement()
@@ -83,7 +83,7 @@ class FullMemberTest {
   @Test
   void provesThatItsLeaderLeads() {
     answerWith("200 OK", "{\"header\":{\"member_id\":\"10\",\"raft_term\":\"7\"}}");
-    assertThat(store.confirm(member))
+    assertThat(store.confirmLeader(member))
         .isEqualTo(new Answer.Answered<>(new ReadProof(new MemberId(10), 7)));
     assertThat(asked).singleElement().asString().startsWith("POST /etcdserverpb.KV/Range");
   }
@@ -98,6 +98,6 @@ class FullMemberTest {
   @Test
   void isSilentIfItAnswersNobody() {
     answerWith("404 Not Found", "404 page not found");
-    assertThat(store.describe(member).silence()).isEqualTo("the connection was lost");
+    assertThat(store.describe(member).failureReason()).isEqualTo("the connection was lost");
   }
 }

@@ -17,7 +17,7 @@ class MemberDeadlinesTest {
   })
   void deadlinesGrowWithALongElectionTimeoutAndNeverShrink(
       long election, long query, long change, long afterTheLeader) {
-    assertThat(MemberDeadlines.IN_CLUSTER.following(election))
+    assertThat(MemberDeadlines.IN_CLUSTER.forElectionTimeout(election))
         .isEqualTo(
             new MemberDeadlines(
                 Duration.ofMillis(query),

@@ -35,10 +35,10 @@ class MemberTlsTest {
 
   private final Instant now = Instant.now();
   private final KeyedCertificate authority =
-      Issuer.authority("CN=test", now.minusSeconds(60), now.plusSeconds(600));
+      Issuer.createCa("CN=test", now.minusSeconds(60), now.plusSeconds(600));
   private final SSLServerSocket port = listen(issue(List.of(SERVICE), Usage.SERVER));
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(30)));
+      new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(30)));
 
   MemberTlsTest() throws IOException, GeneralSecurityException {
     Thread.startVirtualThread(this::serve);
@@ -116,23 +116,24 @@ class MemberTlsTest {
   @Test
   void isKnownByTheNameOfItsService() {
     KeyedCertificate own = issue(List.of(), Usage.CLIENT);
-    assertThat(store.describe(member(SERVICE, authority, own)).answer().orElseThrow().memberId())
+    assertThat(store.describe(member(SERVICE, authority, own)).response().orElseThrow().memberId())
         .isEqualTo(new MemberId(10));
-    assertThat(store.describe(member("other-client.demo.svc", authority, own)).answer()).isEmpty();
+    assertThat(store.describe(member("other-client.demo.svc", authority, own)).response())
+        .isEmpty();
   }
 
   @Test
   void isNotBelievedUnderAnotherAuthority() {
     KeyedCertificate own = issue(List.of(), Usage.CLIENT);
     KeyedCertificate another =
-        Issuer.authority("CN=test", now.minusSeconds(60), now.plusSeconds(600));
-    assertThat(store.describe(member(SERVICE, another, own)).answer()).isEmpty();
+        Issuer.createCa("CN=test", now.minusSeconds(60), now.plusSeconds(600));
+    assertThat(store.describe(member(SERVICE, another, own)).response()).isEmpty();
   }
 
   @Test
   void aDamagedCertificateOfTheOperatorLosesThisMemberAlone() throws InterruptedException {
     Endpoint member = member(new ClientIdentity(SERVICE, "x", "y", "z"));
-    assertThat(store.describe(member).answer()).isEmpty();
+    assertThat(store.describe(member).response()).isEmpty();
     CountDownLatch lost = new CountDownLatch(1);
     store.watchLeader(member, _ -> {}, lost::countDown).run();
     assertThat(lost.await(30, TimeUnit.SECONDS)).isTrue();

@@ -21,11 +21,11 @@ class WireTest {
   @ParameterizedTest
   @EnumSource
   void noCodeOfTheLibraryIsShown(Status.Code code) {
-    assertReadable(Wire.failure(code.toStatus().asRuntimeException()).silence());
+    assertReadable(Wire.failure(code.toStatus().asRuntimeException()).failureReason());
     assertReadable(
         Wire.failure(
                 code.toStatus().withDescription("no learner may be removed").asRuntimeException())
-            .silence());
+            .failureReason());
   }
 
   /// What the client library says where it is not the member that speaks: it stands in no condition.
@@ -44,7 +44,7 @@ class WireTest {
   })
   void theWordsOfTheLibraryAreNot(Status.Code code, String words, String ours) {
     StatusRuntimeException failure = code.toStatus().withDescription(words).asRuntimeException();
-    assertThat(Wire.failure(failure).silence()).contains(ours).doesNotContain(words);
+    assertThat(Wire.failure(failure).failureReason()).contains(ours).doesNotContain(words);
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ class WireTest {
   void theWordsOfTheStoreAreKept(Status.Code code) {
     String words = "etcdserver: too many requests";
     StatusRuntimeException failure = code.toStatus().withDescription(words).asRuntimeException();
-    assertThat(Wire.failure(failure).silence()).isEqualTo(words);
+    assertThat(Wire.failure(failure).failureReason()).isEqualTo(words);
   }
 
   @Test
@@ -87,9 +87,10 @@ class WireTest {
 
   @Test
   void aMemberThatIsNotThere() {
-    try (GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(30)))) {
+    try (GrpcStoreAdmin store =
+        new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(30)))) {
       // Nothing listens on port 1.
-      assertThat(store.describe(new Endpoint("127.0.0.1", 1)).silence())
+      assertThat(store.describe(new Endpoint("127.0.0.1", 1)).failureReason())
           .isEqualTo("cannot connect to it");
     }
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The entries of a Kubernetes Secret, each of which may be missing: `ca.crt`, `tls.crt`, `tls.key`, `username`, `password`.
 public final class ClientCredentials {
-  public static final String AUTHORITY = "ca.crt";
+  public static final String CA_CERTIFICATE = "ca.crt";
   public static final String CERTIFICATE = "tls.crt";
   public static final String KEY = "tls.key";
   public static final String USERNAME = "username";
@@ -35,7 +35,7 @@ public final class ClientCredentials {
   /// Credentials from the files in a directory, which are read again on every use.
   ///
   /// @param directory the directory, or null for no credentials
-  public static ClientCredentials in(@Nullable Path directory) {
+  public static ClientCredentials fromDirectory(@Nullable Path directory) {
     return new ClientCredentials(
         String.valueOf(directory),
         name -> directory == null ? Optional.empty() : readFile(directory, name));
@@ -61,14 +61,14 @@ public final class ClientCredentials {
   }
 
   /// The trust manager for `ca.crt`, or empty to use the JDK's default CAs.
-  Optional<TrustManager> trust() throws IOException {
-    Optional<String> text = read(AUTHORITY);
+  Optional<TrustManager> trustManager() throws IOException {
+    Optional<String> text = read(CA_CERTIFICATE);
     return text.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Pem(AUTHORITY, text.get()).trustManager());
+        : Optional.of(new Pem(CA_CERTIFICATE, text.get()).trustManager());
   }
 
-  Optional<KeyManager> identity() throws IOException {
+  Optional<KeyManager> keyManager() throws IOException {
     Optional<String> text = read(CERTIFICATE);
     return text.isEmpty()
         ? Optional.empty()
@@ -77,12 +77,12 @@ public final class ClientCredentials {
   }
 
   /// Creates a TLS context for an HTTPS client or server.
-  public SSLContext context() throws IOException {
+  public SSLContext sslContext() throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
-          identity().stream().toArray(KeyManager[]::new),
-          trust().map(one -> new TrustManager[] {one}).orElse(null),
+          keyManager().stream().toArray(KeyManager[]::new),
+          trustManager().map(one -> new TrustManager[] {one}).orElse(null),
           null);
       return context;
     } catch (GeneralSecurityException unusable) {

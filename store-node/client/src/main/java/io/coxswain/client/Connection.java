@@ -22,8 +22,8 @@ public final class Connection implements AutoCloseable {
   private final String name;
   private final Endpoints endpoints;
   private volatile @Nullable ManagedChannel channel;
-  private int turn;
-  private int members = 1;
+  private int nextIndex;
+  private int addressCount = 1;
 
   /// Calls that go to the same member.
   public interface Calls<T> {
@@ -41,15 +41,15 @@ public final class Connection implements AutoCloseable {
       ManagedChannel member = channel;
       if (member == null) {
         List<ManagedChannel> all = endpoints.connect();
-        members = all.size();
-        member = all.remove(Math.floorMod(turn++, members));
+        addressCount = all.size();
+        member = all.remove(Math.floorMod(nextIndex++, addressCount));
         all.forEach(ManagedChannel::shutdownNow);
         channel = member;
       }
       return calls.on(member);
     } catch (StatusRuntimeException failed) {
       close();
-      throw new IOException(name + ": " + Failures.words(failed), failed);
+      throw new IOException(name + ": " + Failures.describe(failed), failed);
     }
   }
 
@@ -59,7 +59,7 @@ public final class Connection implements AutoCloseable {
       try {
         return call(calls);
       } catch (IOException failed) {
-        if (attempt >= members) {
+        if (attempt >= addressCount) {
           throw failed;
         }
       }
@@ -67,8 +67,8 @@ public final class Connection implements AutoCloseable {
   }
 
   /// How many addresses the URLs resolved to when the latest connection was made.
-  public int members() {
-    return members;
+  public int addressCount() {
+    return addressCount;
   }
 
   /// Waits for an asynchronous call, and throws its failure as a blocking stub would.

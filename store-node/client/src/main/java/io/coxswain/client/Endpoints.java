@@ -49,7 +49,7 @@ public record Endpoints(
         channels.add(
             NettyChannelBuilder.forAddress(
                     new InetSocketAddress(address, url.getPort() < 0 ? CLIENT_PORT : url.getPort()),
-                    security(url))
+                    channelCredentials(url))
                 .intercept(Login.of(credentials))
                 .overrideAuthority(Objects.requireNonNullElse(serverName, url.getHost()))
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
@@ -68,20 +68,20 @@ public record Endpoints(
   private static InetAddress[] resolve(URI url) {
     try {
       return InetAddress.getAllByName(url.getHost());
-    } catch (UnknownHostException othersMayDo) {
+    } catch (UnknownHostException unresolved) {
       return new InetAddress[0];
     }
   }
 
-  private ChannelCredentials security(URI url) throws IOException {
+  private ChannelCredentials channelCredentials(URI url) throws IOException {
     if (!url.getScheme().equals("https")) {
       return InsecureChannelCredentials.create();
     }
     // Use the JDK's provider. gRPC prefers BoringSSL, which rejects P-521 and Ed25519 server keys.
     SslContextBuilder tls =
         GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
-    credentials.trust().ifPresent(tls::trustManager);
-    credentials.identity().ifPresent(tls::keyManager);
+    credentials.trustManager().ifPresent(tls::trustManager);
+    credentials.keyManager().ifPresent(tls::keyManager);
     return NettySslContextChannelCredentials.create(tls.build());
   }
 }

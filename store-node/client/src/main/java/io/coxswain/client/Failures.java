@@ -16,12 +16,12 @@ public final class Failures {
   private Failures() {}
 
   /// Describes a failure. Where possible, the text omits details that vary between attempts.
-  public static String words(Throwable failed) {
+  public static String describe(Throwable failed) {
     return switch (failed) {
       case StatusRuntimeException late
           when late.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED ->
           TIMED_OUT;
-      case StatusRuntimeException call when call.getCause() != null -> words(call.getCause());
+      case StatusRuntimeException call when call.getCause() != null -> describe(call.getCause());
       case ClosedChannelException _ -> "the connection was closed before a response arrived";
       case NoSuchFileException missing -> "file not found: " + missing.getFile();
       case AccessDeniedException denied -> "permission denied: " + denied.getFile();

@@ -21,7 +21,7 @@ public record SiteLayout(MembershipStatus membership) {
   }
 
   /// The voters grouped and sorted by site name, which is empty for voters without a site.
-  public Map<String, List<Member>> voters() {
+  public Map<String, List<Member>> votersBySite() {
     return membership.getMembersList().stream()
         .filter(member -> !member.getIsLearner())
         .collect(
@@ -30,8 +30,8 @@ public record SiteLayout(MembershipStatus membership) {
   }
 
   /// Says which sites the quorum depends on.
-  public String tolerance() {
-    Map<String, List<Member>> voters = voters();
+  public String describeFaultTolerance() {
+    Map<String, List<Member>> voters = votersBySite();
     int all = voters.values().stream().mapToInt(List::size).sum();
     String critical =
         voters.entrySet().stream()

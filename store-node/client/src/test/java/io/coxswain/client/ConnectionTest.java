@@ -41,7 +41,8 @@ class ConnectionTest {
             .start();
     URI url = URI.create("http://members.test:" + member.getPort());
     connection =
-        new Connection("config", new Endpoints(List.of(url), ClientCredentials.in(null), null));
+        new Connection(
+            "config", new Endpoints(List.of(url), ClientCredentials.fromDirectory(null), null));
   }
 
   @AfterEach

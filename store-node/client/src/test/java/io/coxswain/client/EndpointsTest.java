@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Configuration errors that are reported before any connection is made.
 class EndpointsTest {
-  private static final ClientCredentials NONE = ClientCredentials.in(null);
+  private static final ClientCredentials NONE = ClientCredentials.fromDirectory(null);
 
   private static Endpoints tls(ClientCredentials credentials) {
     return new Endpoints(List.of(URI.create("https://127.0.0.1")), credentials, null);
@@ -41,7 +41,7 @@ class EndpointsTest {
   @Test
   void unusableCredentialsAreNamed(@TempDir Path directory) {
     assertThatIOException()
-        .isThrownBy(tls(ClientCredentials.in(directory.resolve("missing")))::connect)
+        .isThrownBy(tls(ClientCredentials.fromDirectory(directory.resolve("missing")))::connect)
         .withMessageEndingWith("missing is not a directory");
     assertThatIOException()
         .isThrownBy(tls(ClientCredentials.of("the Secret", Map.of("ca.crt", "text")))::connect)

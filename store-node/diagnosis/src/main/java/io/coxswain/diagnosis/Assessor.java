@@ -51,7 +51,7 @@ public record Assessor(
             || cluster.members().keySet().stream().anyMatch(cluster::isSettling)
             || StallHistory.isWarmUpProlonged(before.getMemory(), cluster);
     StallHistory history =
-        StallHistory.after(before.getMemory(), cluster, timing, disturbed, elapsedMillis);
+        StallHistory.advance(before.getMemory(), cluster, timing, disturbed, elapsedMillis);
     PlannerInput input = new PlannerInput(cluster);
     TempoBounds bounds = bounds(before.getPolicy());
     Limits limits =
@@ -62,20 +62,21 @@ public record Assessor(
             new TempoInput(measured, timing, bounds, disturbed, elapsedMillis),
             input.memory(before));
     boolean automatic = before.getPolicy().getAutomatic();
-    Optional<Target> change = plan.change().filter(_ -> automatic && cluster.leads());
-    List<Long> leftOut =
+    Optional<Target> change = plan.change().filter(_ -> automatic && cluster.isLeader());
+    List<Long> excluded =
         cluster.voters().stream()
-            .filter(id -> plan.memory().leftOut().contains(cluster.name(id)))
+            .filter(id -> plan.memory().excluded().contains(cluster.name(id)))
             .toList();
-    List<Long> far = leftOut.stream().filter(id -> automatic && !cluster.isTieBreaker(id)).toList();
+    List<Long> far =
+        excluded.stream().filter(id -> automatic && !cluster.isTieBreaker(id)).toList();
     Assessment.Builder next =
         Assessment.newBuilder()
             .setPolicy(before.getPolicy())
             .setTarget(proposal(plan.target()))
-            .setChange(change.map(this::proposal).orElse(inForce(before, plan.target())))
-            .addAllLeftOutIds(leftOut)
-            .addAllUnfitIds(Fitness.unfit(cluster, far))
-            .setComplete(measured.complete())
+            .setChange(change.map(this::proposal).orElse(lastChange(before, plan.target())))
+            .addAllLeftOutIds(excluded)
+            .addAllUnfitIds(Fitness.ineligibleVoters(cluster, far))
+            .setComplete(measured.isComplete())
             .setEpoch(epoch)
             .setTerm(term)
             .setMemory(PlannerInput.toWire(plan.memory(), history));
@@ -94,15 +95,15 @@ public record Assessor(
 
   /// Returns the last timeout change. If its timeouts still match the target, a missing or outdated
   /// reason is replaced with the current one.
-  private TimingProposal inForce(Assessment before, Target target) {
+  private TimingProposal lastChange(Assessment before, Target target) {
     TimingProposal last = before.getChange();
     // The reason is lost if a leader transfers leadership right after a change.
     boolean missed = before.getPolicy().getAutomatic() && last.getEpoch() < epoch;
     boolean outdated =
         last.getEpoch() == epoch
             && last.getElectionMillis() == timing.electionMillis()
-            && !last.getBinding().equals(target.binding().word());
-    return (missed || outdated) && target.timing().sameBeat(timing)
+            && !last.getBinding().equals(target.binding().label());
+    return (missed || outdated) && target.timing().equalsIgnoringJitter(timing)
         ? proposal(target).toBuilder().setEpoch(epoch).build()
         : last;
   }
@@ -111,7 +112,7 @@ public record Assessor(
     return TimingProposal.newBuilder()
         .setHeartbeatMillis(target.timing().heartbeatMillis())
         .setElectionMillis(target.timing().electionMillis())
-        .setBinding(target.binding().word())
+        .setBinding(target.binding().label())
         .setReason(target.reason())
         .setEpoch(epoch + 1)
         .build();

@@ -41,17 +41,17 @@ public enum Cause {
   TIMING_TOO_TIGHT(
       "TimingTooTight", "set a longer election timeout, or enable automatic timeout tuning");
 
-  private final String word;
+  private final String label;
   private final String remedy;
 
-  Cause(String word, String remedy) {
-    this.word = word;
+  Cause(String label, String remedy) {
+    this.label = label;
     this.remedy = remedy;
   }
 
   /// The name used in findings, conditions and metrics.
-  public String word() {
-    return word;
+  public String label() {
+    return label;
   }
 
   String remedy() {
@@ -59,7 +59,7 @@ public enum Cause {
   }
 
   /// Whether a longer election timeout makes this cause harmless.
-  boolean isLateness() {
+  boolean isMitigatedByLongerTimeout() {
     return switch (this) {
       case CPU_STARVED,
           LONG_PAUSES,

@@ -13,13 +13,13 @@ import java.util.NavigableMap;
 /// The telemetry of all members, as collected by one member.
 ///
 /// @param self the ID of the collecting member
-/// @param leads whether that member is the leader; false means that there is no leader
+/// @param isLeader whether that member is the leader; false means that there is no leader
 /// @param names the unique name of every member, by ID
 /// @param sites the site of each member that has one, by ID
 /// @param members the telemetry of the members that responded recently, including `self`
 public record ClusterTelemetry(
     long self,
-    boolean leads,
+    boolean isLeader,
     List<Long> voters,
     Map<Long, String> names,
     Map<Long, Site> sites,
@@ -59,7 +59,7 @@ public record ClusterTelemetry(
   }
 
   /// The member's telemetry, or all zeros if it has not responded.
-  Telemetry of(long id) {
+  Telemetry telemetryOf(long id) {
     return members.getOrDefault(id, Telemetry.getDefaultInstance());
   }
 
@@ -67,19 +67,20 @@ public record ClusterTelemetry(
   /// uptime is checked too. False for a member without telemetry.
   public boolean isSettling(long id) {
     return members.containsKey(id)
-        && (of(id).getSettling() || of(id).getUptimeMillis() < WARM_UP_MILLIS);
+        && (telemetryOf(id).getSettling() || telemetryOf(id).getUptimeMillis() < WARM_UP_MILLIS);
   }
 
   /// The size of the recurring peaks. Returns 0 if one of the given members is settling, or if the
   /// last peak occurred during its startup, because older versions keep reporting startup peaks.
   double recurringMillis(Peaks peaks, long... ids) {
-    boolean passing =
+    boolean temporary =
         Arrays.stream(ids)
             .filter(members::containsKey)
             .anyMatch(id ->
                 isSettling(id)
-                    || peaks.getNewestAgeMillis() > of(id).getUptimeMillis() - WARM_UP_MILLIS);
-    return passing ? 0 : peaks.getRecurringMillis();
+                    || peaks.getNewestAgeMillis()
+                        > telemetryOf(id).getUptimeMillis() - WARM_UP_MILLIS);
+    return temporary ? 0 : peaks.getRecurringMillis();
   }
 
   List<Link> links() {
@@ -90,7 +91,7 @@ public record ClusterTelemetry(
   }
 
   /// The connected and measured links between voters that this member can reach.
-  List<Link> votersLinks() {
+  List<Link> voterLinks() {
     return links().stream()
         .filter(link ->
             link.measured().getConnected()
@@ -103,7 +104,7 @@ public record ClusterTelemetry(
   boolean isLiveVoter(long id) {
     return voters.contains(id)
         && (id == self
-            || of(self).getLinksList().stream()
+            || telemetryOf(self).getLinksList().stream()
                 .anyMatch(link -> link.getMemberId() == id && link.getConnected()));
   }
 }

@@ -29,7 +29,7 @@ record CpuShortage(Telemetry measured, Limits limits) {
               .formatted(
                   percent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
     }
-    if (isStolenFrom()) {
+    if (hasHighStealTime()) {
       return Optional.of(
           " loses %s of its host's CPU time to the hypervisor (steal time)"
               .formatted(percent(host.getStealShare())));
@@ -68,14 +68,14 @@ record CpuShortage(Telemetry measured, Limits limits) {
 
   /// Throttling and steal time do not reliably show as run-queue delay.
   boolean bypassesRunQueue() {
-    return isThrottled() || isStolenFrom();
+    return isThrottled() || hasHighStealTime();
   }
 
   private boolean isThrottled() {
     return limits.exceeds(measured.getHost().getThrottledShare(), THROTTLED_SHARE_MAX);
   }
 
-  private boolean isStolenFrom() {
+  private boolean hasHighStealTime() {
     return limits.exceeds(measured.getHost().getStealShare(), STEAL_SHARE_MAX);
   }
 }

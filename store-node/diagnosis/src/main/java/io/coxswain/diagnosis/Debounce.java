@@ -26,27 +26,28 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
   /// @param near the finding under the lower thresholds that keep a finding active
   /// @return the finding that is active after this round
   Optional<Finding> track(Subject subject, Optional<Finding> beyond, Optional<Finding> near) {
-    Optional<Finding> found = of(subject, Findings.of(before));
+    Optional<Finding> found = find(subject, Findings.of(before));
     boolean worse =
         beyond.isPresent()
             && (found.isEmpty() || (beyond.get().getHarmful() && !found.get().getHarmful()));
-    Optional<Finding> begun = worse ? suspect(subject, beyond.orElseThrow()) : Optional.empty();
-    return begun.or(() -> found.flatMap(old -> carried(subject.cause(), old, beyond, near)));
+    Optional<Finding> begun =
+        worse ? raiseIfPersistent(subject, beyond.orElseThrow()) : Optional.empty();
+    return begun.or(() -> found.flatMap(old -> keepOrClear(subject.cause(), old, beyond, near)));
   }
 
-  private Optional<Finding> suspect(Subject subject, Finding seen) {
+  private Optional<Finding> raiseIfPersistent(Subject subject, Finding seen) {
     long lasted =
-        of(subject, before.getSuspectedList())
+        find(subject, before.getSuspectedList())
             .map(old -> old.getPendingMillis() + elapsedMillis)
             .orElse(0L);
-    if (lasted >= beginMillis(subject.cause())) {
+    if (lasted >= raiseDelayMillis(subject.cause())) {
       return Optional.of(seen.toBuilder().setSinceUnixMillis(unixMillis - lasted).build());
     }
     next.addSuspected(seen.toBuilder().setPendingMillis(lasted));
     return Optional.empty();
   }
 
-  private static long beginMillis(Cause cause) {
+  private static long raiseDelayMillis(Cause cause) {
     return switch (cause) {
       case ONE_WAY_PATH -> PATH_BEGIN_MILLIS;
       case TIMING_TOO_TIGHT, UNKNOWN_DELAY -> UNEXPLAINED_BEGIN_MILLIS;
@@ -54,12 +55,13 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
     };
   }
 
-  private Optional<Finding> carried(
+  private Optional<Finding> keepOrClear(
       Cause cause, Finding old, Optional<Finding> beyond, Optional<Finding> near) {
     // The planner raises the timeouts only for delays above the normal threshold. With the lower
     // threshold, the finding would never clear.
-    boolean retimed = cause.isLateness() && before.getEpoch() != next.getEpoch();
-    boolean exact = retimed || (cause.isLateness() && next.getPolicy().getAutomatic());
+    boolean retimed = cause.isMitigatedByLongerTimeout() && before.getEpoch() != next.getEpoch();
+    boolean exact =
+        retimed || (cause.isMitigatedByLongerTimeout() && next.getPolicy().getAutomatic());
     Optional<Finding> now = old.getHarmful() ? (exact ? beyond : near) : beyond.or(() -> near);
     long pending = old.getPendingMillis() + elapsedMillis;
     if (now.isPresent() && now.get().getHarmful() && !old.getHarmful()) {
@@ -71,7 +73,7 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
         : Optional.of(old.toBuilder().setPendingMillis(pending).build());
   }
 
-  private static Optional<Finding> of(Subject subject, List<Finding> findings) {
+  private static Optional<Finding> find(Subject subject, List<Finding> findings) {
     return findings.stream().filter(subject::matches).findFirst();
   }
 }

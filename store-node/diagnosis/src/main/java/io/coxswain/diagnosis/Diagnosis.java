@@ -66,7 +66,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         cluster.members().keySet().stream()
             .flatMap(id -> new MemberRules(cluster, id, limits).symptoms());
     Stream<Symptom> flapping =
-        Elections.flapping(cluster).stream()
+        Elections.findFlappingMember(cluster).stream()
             .map(one ->
                 new Symptom(
                     Cause.FLAPPING_MEMBER,
@@ -81,7 +81,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
 
   private Finding finding(Symptom symptom, Limits limits) {
     return Finding.newBuilder()
-        .setCause(symptom.cause().word())
+        .setCause(symptom.cause().label())
         .setCulprit(culprit(symptom))
         .setHarmful(symptom.harmful())
         .setEvidence(symptom.evidence())
@@ -91,18 +91,19 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
   }
 
   private String action(Symptom symptom, Limits limits) {
-    Optional<String> unfit =
-        among(symptom, plan.getUnfitIdsList()).map(name -> name + " is ineligible to lead");
+    Optional<String> ineligible =
+        firstAffectedMemberIn(symptom, plan.getUnfitIdsList())
+            .map(name -> name + " is ineligible to lead");
     return switch (symptom.cause()) {
       case DAMAGED_BYTES -> "the damaged messages were rejected";
       case SPACE_EXCEEDED -> "writes are rejected; reads and deletes continue";
       case ONE_WAY_PATH -> "the member keeps trying to connect";
       case OVERLOADED -> "heartbeats have priority, and excess requests are rejected";
       case SLOW_DISK ->
-          unfit.orElse(
+          ineligible.orElse(
               "the member may lead, but transfers leadership if its disk stalls and another voter"
                   + " is clearly faster");
-      case FLAPPING_MEMBER -> unfit.orElse("the member is not a voter");
+      case FLAPPING_MEMBER -> ineligible.orElse("the member is not a voter");
       case CPU_STARVED,
           LONG_PAUSES,
           PACKET_LOSS,
@@ -110,32 +111,32 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
           NETWORK_JITTER,
           UNKNOWN_DELAY,
           TIMING_TOO_TIGHT ->
-          tuning(symptom, limits) + unfit.map(", and "::concat).orElse("");
+          tuningAction(symptom, limits) + ineligible.map(", and "::concat).orElse("");
     };
   }
 
-  private String tuning(Symptom symptom, Limits limits) {
+  private String tuningAction(Symptom symptom, Limits limits) {
     if (!symptom.harmful()) {
       return "the current timeouts tolerate it";
     }
     TimingProposal target = plan.getTarget();
     String timing = target.getHeartbeatMillis() + "/" + target.getElectionMillis() + " ms";
-    Optional<String> leftOut = among(symptom, plan.getLeftOutIdsList());
-    if (leftOut.isPresent()) {
+    Optional<String> excluded = firstAffectedMemberIn(symptom, plan.getLeftOutIdsList());
+    if (excluded.isPresent()) {
       return "%s is excluded from timeout tuning, because %s suits the other members"
-          .formatted(leftOut.get(), timing);
+          .formatted(excluded.get(), timing);
     }
     if (!plan.getPolicy().getAutomatic()) {
       return "timeout tuning is off; the recommended heartbeat interval and election timeout are "
           + (symptom.cause() == Cause.TIMING_TOO_TIGHT ? sufficient(symptom, limits) : timing);
     }
-    if (target.getBinding().equals(Binding.BOUND.word())) {
+    if (target.getBinding().equals(Binding.BOUND.label())) {
       return "the heartbeat interval and election timeout are capped at " + timing;
     }
     if (target.getElectionMillis() > limits.electionMillis()) {
       return "the leader is raising the heartbeat interval and election timeout to " + timing;
     }
-    return target.getBinding().equals(Binding.LEADER_STALL.word())
+    return target.getBinding().equals(Binding.LEADER_STALL.label())
         ? "the timeouts are not raised, because replacing a stalled leader costs less than waiting"
         : "the leader does not raise the timeouts for it; its target is " + timing;
   }
@@ -147,7 +148,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     return limits.heartbeatMillis() + "/" + election + " ms";
   }
 
-  private Optional<String> among(Symptom symptom, List<Long> ids) {
+  private Optional<String> firstAffectedMemberIn(Symptom symptom, List<Long> ids) {
     return symptom.members().stream().filter(ids::contains).findFirst().map(cluster::name);
   }
 }

@@ -18,7 +18,7 @@ final class Elections {
   private Elections() {}
 
   /// Milliseconds since the last leader transfer.
-  static long sinceHandOverMillis(ClusterTelemetry cluster) {
+  static long millisSinceLeaderTransfer(ClusterTelemetry cluster) {
     return cluster.members().values().stream()
         .flatMap(member -> member.getCampaignsList().stream())
         .filter(campaign -> campaign.getTrigger() == Campaign.Trigger.HAND_OVER)
@@ -30,14 +30,14 @@ final class Elections {
   /// Finds a member that keeps causing most of the unplanned elections. A successful campaign is
   /// blamed on the previous leader. A campaign that leaves the leader unchanged is blamed on the
   /// candidate.
-  static Optional<Flapping> flapping(ClusterTelemetry cluster) {
+  static Optional<Flapping> findFlappingMember(ClusterTelemetry cluster) {
     Map<Long, List<Long>> ages = new TreeMap<>();
     cluster
         .members()
         .forEach((id, member) -> {
           for (Campaign campaign : member.getCampaignsList()) {
             boolean won = campaign.getLeaderId() == id;
-            if (isUnasked(campaign)
+            if (isUnplanned(campaign)
                 && (won || campaign.getLeaderId() == campaign.getPreviousLeaderId())) {
               ages.computeIfAbsent(
                       won ? campaign.getPreviousLeaderId() : id, _ -> new ArrayList<>())
@@ -48,12 +48,12 @@ final class Elections {
     int all = ages.values().stream().mapToInt(List::size).sum();
     return ages.entrySet().stream()
         .filter(one -> one.getValue().size() >= Math.max(FLAPS_MIN, FLAPPING_SHARE * all))
-        .filter(one -> Recurrence.goesOn(one.getValue().stream().sorted().toList()))
+        .filter(one -> Recurrence.isOngoing(one.getValue().stream().sorted().toList()))
         .map(one -> new Flapping(one.getKey(), one.getValue().size(), all))
         .findFirst();
   }
 
-  private static boolean isUnasked(Campaign campaign) {
+  private static boolean isUnplanned(Campaign campaign) {
     return switch (campaign.getTrigger()) {
       case SILENT, OWN_PAUSE, LOST_QUORUM -> true;
       case RESTART, KILLED, HAND_OVER, UNRECOGNIZED -> false;

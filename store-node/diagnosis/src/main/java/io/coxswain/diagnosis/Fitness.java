@@ -15,13 +15,13 @@ import java.util.function.ToDoubleFunction;
 /// so similar members never pass leadership back and forth.
 public final class Fitness {
   /// The minimum interval between two leader transfers.
-  public static final long HAND_OVER_MILLIS_MIN = 30_000;
+  public static final long TRANSFER_INTERVAL_MILLIS_MIN = 30_000;
 
   /// An fsync that takes this long counts as stalled.
   public static final long STALL_MILLIS = 500;
 
   /// Shorter recurring delays do not justify a leader change.
-  static final double HABIT_MILLIS_MIN = 200;
+  static final double RECURRING_DELAY_MILLIS_MIN = 200;
 
   /// CPU throttling in every scheduling period counts as a delay of this length.
   private static final double THROTTLED_MILLIS = 500;
@@ -34,65 +34,72 @@ public final class Fitness {
   ///     not fsynced yet. An election cannot finish without such a quorum of working disks.
   public record Heir(long id, boolean ahead) {}
 
-  /// @param leftOut the voters excluded from timeout tuning, which are always ineligible
-  static List<Long> unfit(ClusterTelemetry cluster, List<Long> leftOut) {
-    Optional<Long> flapping = Elections.flapping(cluster).map(Elections.Flapping::member);
+  /// @param excluded the voters excluded from timeout tuning, which are always ineligible
+  static List<Long> ineligibleVoters(ClusterTelemetry cluster, List<Long> excluded) {
+    Optional<Long> flapping = Elections.findFlappingMember(cluster).map(Elections.Flapping::member);
     return cluster.voters().stream()
         .filter(id ->
-            leftOut.contains(id) || flapping.equals(Optional.of(id)) || standsOut(cluster, id))
+            excluded.contains(id)
+                || flapping.equals(Optional.of(id))
+                || isMuchSlowerThanQuorum(cluster, id))
         .toList();
   }
 
-  private static boolean standsOut(ClusterTelemetry cluster, long id) {
-    double habit = burden(cluster.of(id), Peaks::getRecurringMillis);
+  private static boolean isMuchSlowerThanQuorum(ClusterTelemetry cluster, long id) {
+    double recurringDelay = delayMillis(cluster.telemetryOf(id), Peaks::getRecurringMillis);
     long better =
         cluster.voters().stream()
             .filter(other ->
-                cluster.members().containsKey(other) && 2 * worst(cluster.of(other)) < habit)
+                cluster.members().containsKey(other)
+                    && 2 * worstDelayMillis(cluster.telemetryOf(other)) < recurringDelay)
             .count();
-    return habit > HABIT_MILLIS_MIN && better > cluster.voters().size() / 2;
+    return recurringDelay > RECURRING_DELAY_MILLIS_MIN && better > cluster.voters().size() / 2;
   }
 
   /// The voter to transfer leadership to, or empty if the leader should stay.
   public static Optional<Long> successor(
-      ClusterTelemetry cluster, List<Long> unfit, List<Heir> heirs, long electionMillis) {
-    if (Elections.sinceHandOverMillis(cluster) < HAND_OVER_MILLIS_MIN) {
+      ClusterTelemetry cluster, List<Long> ineligible, List<Heir> candidates, long electionMillis) {
+    if (Elections.millisSinceLeaderTransfer(cluster) < TRANSFER_INTERVAL_MILLIS_MIN) {
       return Optional.empty();
     }
-    double stall = cluster.of(cluster.self()).getDisk().getUnsyncedMillis();
+    double stall = cluster.telemetryOf(cluster.self()).getDisk().getUnsyncedMillis();
     boolean stalled = stall > stallLimitMillis(electionMillis);
-    return heirs.stream()
-        .filter(heir -> cluster.members().containsKey(heir.id()) && !unfit.contains(heir.id()))
-        .filter(heir ->
-            unfit.contains(cluster.self())
-                || (stalled && heir.ahead() && 2 * worst(cluster.of(heir.id())) < stall))
+    return candidates.stream()
+        .filter(candidate ->
+            cluster.members().containsKey(candidate.id()) && !ineligible.contains(candidate.id()))
+        .filter(candidate ->
+            ineligible.contains(cluster.self())
+                || (stalled
+                    && candidate.ahead()
+                    && 2 * worstDelayMillis(cluster.telemetryOf(candidate.id())) < stall))
         .map(Heir::id)
-        .min(Comparator.comparingDouble(id -> worst(cluster.of(id))));
+        .min(Comparator.comparingDouble(id -> worstDelayMillis(cluster.telemetryOf(id))));
   }
 
   /// The voter that a tie-breaker transfers leadership to. Unlike [#successor], this falls back to
   /// an ineligible voter.
   public static Optional<Long> successorOfTieBreaker(
-      ClusterTelemetry cluster, List<Long> unfit, List<Long> caughtUp) {
+      ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
     return caughtUp.stream()
         .filter(id -> !cluster.isTieBreaker(id))
         .min(
-            Comparator.<Long, Boolean>comparing(unfit::contains)
+            Comparator.<Long, Boolean>comparing(ineligible::contains)
                 .thenComparing(id -> cluster.site(id).getRole() != Site.Role.PREFERRED)
-                .thenComparingDouble(id -> worst(cluster.of(id))));
+                .thenComparingDouble(id -> worstDelayMillis(cluster.telemetryOf(id))));
   }
 
   static double stallLimitMillis(long electionMillis) {
     return Math.max(STALL_MILLIS, electionMillis / 2.0);
   }
 
-  private static double worst(Telemetry member) {
+  private static double worstDelayMillis(Telemetry member) {
     return Math.max(
         member.getDisk().getUnsyncedMillis(),
-        burden(member, peaks -> Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis())));
+        delayMillis(
+            member, peaks -> Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis())));
   }
 
-  private static double burden(Telemetry member, ToDoubleFunction<Peaks> size) {
+  private static double delayMillis(Telemetry member, ToDoubleFunction<Peaks> size) {
     return Math.max(
         Math.max(
             size.applyAsDouble(member.getPauses()),

@@ -85,10 +85,10 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     HostEvidence meanwhile = during(measured.getPauses(), measured);
     double explained =
         isOftenStopped()
-            ? meanwhile.recurring(waits) / WAITED_SHARE_MIN
+            ? meanwhile.recurringPeakMillis(waits) / WAITED_SHARE_MIN
             : Math.max(
                 SLOWED_COLLECTION_MILLIS,
-                waitsInARow() * Math.max(WAIT_MILLIS_MIN, meanwhile.longest(waits)));
+                cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, meanwhile.longestPeakMillis(waits)));
     return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
   }
 
@@ -99,7 +99,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
       return cpuExplainsPauses();
     }
     double pause = measured.getPauses().getRecurringMillis();
-    return inLastMinute().longest(measured.getPauses()) < pause / 2
+    return inLastMinute().longestPeakMillis(measured.getPauses()) < pause / 2
         && pause <= WAITS_IN_A_ROW * measured.getCpuWaits().getLongestMillis();
   }
 
@@ -107,7 +107,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     HostTelemetry host = measured.getHost();
     boolean starved =
         host.getRunQueueShare() > STARVED_SHARE * (1 - host.getStoppedShare())
-            || inLastMinute().recurring(measured.getCpuWaits()) > STARVED_WAIT_MILLIS;
+            || inLastMinute().recurringPeakMillis(measured.getCpuWaits()) > STARVED_WAIT_MILLIS;
     return !starved
         && limits.exceeds(
             host.getStoppedShare() - host.getThrottledShare() - host.getStealShare(),
@@ -116,29 +116,29 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   /// The recurring pause that the CPU shortage causes.
   double cpuPauseMillis() {
-    return recurring(cpuExplainsPauses() ? measured.getPauses() : measured.getCpuWaits());
+    return recurringPeakMillis(cpuExplainsPauses() ? measured.getPauses() : measured.getCpuWaits());
   }
 
   /// The longest delay that one pause of the member explains.
   double pauseMillis() {
-    return EXPLAINED_MARGIN * longest(measured.getPauses());
+    return EXPLAINED_MARGIN * longestPeakMillis(measured.getPauses());
   }
 
   /// The longest delay of work inside the member that its pauses and its waits for a CPU explain.
   double delayMillis() {
     double waits =
-        cpu().isPresent() ? waitsInARow() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
+        cpu().isPresent() ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
     return Math.max(pauseMillis(), waits);
   }
 
   /// The delay that the longest CPU waits explain, or 0 if only the last minute counts. Unlike
   /// recurring waits, they still explain an older delay after a noisy neighbor has gone.
   double longestWaitsMillis() {
-    return lastMinute ? 0 : WAITS_IN_A_ROW * longest(measured.getCpuWaits());
+    return lastMinute ? 0 : WAITS_IN_A_ROW * longestPeakMillis(measured.getCpuWaits());
   }
 
   /// The duration, or 0 if the host explains it.
-  double beyondHost(double millis) {
+  double unexplainedMillis(double millis) {
     return millis > delayMillis() ? millis : 0;
   }
 
@@ -146,9 +146,10 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// not recur.
   double syncTailMillis() {
     HostEvidence recent = inLastMinute();
-    double waits = cpu().isPresent() ? WAITS_IN_A_ROW * recent.longest(measured.getCpuWaits()) : 0;
+    double waits =
+        cpu().isPresent() ? WAITS_IN_A_ROW * recent.longestPeakMillis(measured.getCpuWaits()) : 0;
     double tail = measured.getDisk().getRecentMillis();
-    return tail > waits ? recent.beyondHost(tail) : 0;
+    return tail > waits ? recent.unexplainedMillis(tail) : 0;
   }
 
   /// The duration of the fastest recent fsync, or 0 if the host explains it. CPU waits vary in
@@ -156,22 +157,22 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   double syncFloorMillis() {
     double floor = measured.getDisk().getFloorMillis();
     if (!measured.hasCpuWaits() || cpu().bypassesRunQueue()) {
-      return inLastMinute().beyondHost(floor);
+      return inLastMinute().unexplainedMillis(floor);
     }
     double share = Math.min(RUN_QUEUE_SHARE_CAP, measured.getHost().getRunQueueShare());
     double usualWait = SLEEP_MILLIS * share / (1 - share);
-    double recurringWait = inLastMinute().recurring(measured.getCpuWaits());
+    double recurringWait = inLastMinute().recurringPeakMillis(measured.getCpuWaits());
     return floor > Math.max(WAITS_PER_SYNC * usualWait, recurringWait) ? floor : 0;
   }
 
   /// Estimates how many times one task waits for a CPU. The less CPU the member gets, the more
   /// often the task is preempted.
-  private double waitsInARow() {
+  private double cpuWaitsPerTask() {
     double running = Math.max(RUNNING_SHARE_MIN, 1 - measured.getHost().getRunQueueShare());
     return Math.max(WAITS_IN_A_ROW, 2 / running);
   }
 
-  private double longest(Peaks peaks) {
+  private double longestPeakMillis(Peaks peaks) {
     return lastMinute && peaks.hasLastMinuteMillis()
         ? peaks.getLastMinuteMillis()
         : Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis());
@@ -179,7 +180,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   /// The recurring peak, capped at the longest peak in the window, because infrequent peaks count
   /// as recurring for many minutes after the last one.
-  private double recurring(Peaks peaks) {
-    return Math.min(peaks.getRecurringMillis(), longest(peaks));
+  private double recurringPeakMillis(Peaks peaks) {
+    return Math.min(peaks.getRecurringMillis(), longestPeakMillis(peaks));
   }
 }

@@ -21,7 +21,7 @@ public final class LeaderPlacement {
   private static final double WRITES_PER_SECOND_MIN = 0.04;
 
   private final ClusterTelemetry cluster;
-  private final List<Long> unfit;
+  private final List<Long> ineligible;
   private final WriteLatency latency;
 
   private record Candidate(long id, Site site, double millis) {
@@ -30,15 +30,15 @@ public final class LeaderPlacement {
     }
   }
 
-  public LeaderPlacement(ClusterTelemetry cluster, List<Long> unfit) {
+  public LeaderPlacement(ClusterTelemetry cluster, List<Long> ineligible) {
     this.cluster = cluster;
-    this.unfit = unfit;
+    this.ineligible = ineligible;
     this.latency = new WriteLatency(cluster);
   }
 
   /// Whether this member is the leader and the voters span several sites.
   static boolean appliesTo(ClusterTelemetry cluster) {
-    return cluster.leads() && siteNames(cluster).size() > 1;
+    return cluster.isLeader() && siteNames(cluster).size() > 1;
   }
 
   private static List<String> siteNames(ClusterTelemetry cluster) {
@@ -54,7 +54,7 @@ public final class LeaderPlacement {
   Placement plan(Placement before, long elapsedMillis) {
     Placement.Builder next = Placement.newBuilder();
     siteNames(cluster).forEach(name -> next.addSites(measure(name)));
-    better(cluster.voters())
+    betterLeader(cluster.voters())
         .ifPresent(better -> {
           next.setTarget(better.site().getName());
           if (next.getTarget().equals(before.getTarget())) {
@@ -68,7 +68,8 @@ public final class LeaderPlacement {
   ///
   /// @param caughtUp the voters that could take over immediately
   public Optional<Long> successor(Placement placement, List<Long> caughtUp) {
-    return better(caughtUp.stream().filter(id -> isIn(placement.getTarget(), id)).toList())
+    return betterLeader(
+            caughtUp.stream().filter(id -> isInSite(placement.getTarget(), id)).toList())
         .filter(better ->
             placement.getTargetMillis()
                 >= (isPreferredToSelf(better) ? PREFERENCE_HOLD_MILLIS : GAIN_HOLD_MILLIS))
@@ -77,7 +78,7 @@ public final class LeaderPlacement {
 
   /// The best of these voters, if it justifies a leader transfer. Members that are still starting
   /// are skipped because they would be slow.
-  private Optional<Candidate> better(List<Long> voters) {
+  private Optional<Candidate> betterLeader(List<Long> voters) {
     return candidates(voters.stream().filter(id -> !cluster.isSettling(id)))
         .min(
             Comparator.comparing((Candidate one) -> !one.isPreferred())
@@ -96,7 +97,7 @@ public final class LeaderPlacement {
   private boolean isClearlyFaster(Candidate other) {
     double now = latency.expectedMillis(cluster.self()).orElse(0);
     return other.isPreferred() == isSelfPreferred()
-        && !isIn(other.site().getName(), cluster.self())
+        && !isInSite(other.site().getName(), cluster.self())
         && latency.writesPerSecond() >= WRITES_PER_SECOND_MIN
         && now - other.millis() >= Math.max(GAIN_MILLIS_MIN, GAIN_SHARE_MIN * now);
   }
@@ -104,7 +105,9 @@ public final class LeaderPlacement {
   private Stream<Candidate> candidates(Stream<Long> voters) {
     return voters
         .filter(id ->
-            cluster.sites().containsKey(id) && !cluster.isTieBreaker(id) && !unfit.contains(id))
+            cluster.sites().containsKey(id)
+                && !cluster.isTieBreaker(id)
+                && !ineligible.contains(id))
         .flatMap(id ->
             latency.expectedMillis(id).stream()
                 .mapToObj(millis -> new Candidate(id, cluster.site(id), millis)));
@@ -133,10 +136,10 @@ public final class LeaderPlacement {
   }
 
   private Stream<Long> votersIn(String site) {
-    return cluster.voters().stream().filter(id -> isIn(site, id));
+    return cluster.voters().stream().filter(id -> isInSite(site, id));
   }
 
-  private boolean isIn(String site, long id) {
+  private boolean isInSite(String site, long id) {
     return cluster.site(id).getName().equals(site);
   }
 }

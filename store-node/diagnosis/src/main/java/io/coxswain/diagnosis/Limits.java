@@ -27,7 +27,7 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
   }
 
   /// The election timeout required to tolerate the delay.
-  double needed(double roundTripMillis, double delayMillis) {
+  double requiredTimeoutMillis(double roundTripMillis, double delayMillis) {
     return delayMillis > 0
         ? LATENESS_MARGIN * (2 * heartbeatMillis + roundTripMillis + delayMillis)
         : 0;
@@ -35,7 +35,7 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
 
   /// The election timeout required to keep this delay in a quorum's responses from being a near
   /// miss.
-  double neededForContact(double delayMillis) {
+  double requiredTimeoutForQuorumGapMillis(double delayMillis) {
     return ((double) heartbeatMillis + delayMillis) / NEAR_MISS_SHARE;
   }
 
@@ -44,7 +44,7 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
   }
 
   /// Creates a symptom that is harmful if `neededMillis` exceeds the current election timeout.
-  Symptom lateness(Cause cause, List<Long> members, double neededMillis, String what) {
+  Symptom delaySymptom(Cause cause, List<Long> members, double neededMillis, String what) {
     return new Symptom(
         cause,
         members,

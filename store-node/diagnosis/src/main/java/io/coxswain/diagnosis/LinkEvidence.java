@@ -23,7 +23,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   private static final double KERNEL_SHARE_MIN = 0.33;
 
   /// The network's part of the round trip.
-  double distanceMillis() {
+  double networkRoundTripMillis() {
     LinkTelemetry measured = link.measured();
     double millis = measured.getRoundTripMillis();
     if (measured.getPath() == Path.DIRECT
@@ -32,7 +32,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     }
     // Host delays could explain this round trip, so use the lower value of the two directions.
     double agreed =
-        wayBack()
+        reverseLink()
             .filter(LinkTelemetry::hasRoundTripMillis)
             .mapToDouble(LinkTelemetry::getRoundTripMillis)
             .reduce(millis, Math::min);
@@ -42,8 +42,8 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
         : agreed;
   }
 
-  private Stream<LinkTelemetry> wayBack() {
-    return cluster.of(link.to()).getLinksList().stream()
+  private Stream<LinkTelemetry> reverseLink() {
+    return cluster.telemetryOf(link.to()).getLinksList().stream()
         .filter(back -> back.getMemberId() == link.from());
   }
 
@@ -59,7 +59,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   }
 
   private double rtoMillis(LinkTelemetry measured) {
-    return Math.max(measured.getTcpRtoMillis(), distanceMillis() + RTO_MARGIN_MILLIS);
+    return Math.max(measured.getTcpRtoMillis(), networkRoundTripMillis() + RTO_MARGIN_MILLIS);
   }
 
   /// The recurring delay of the echoes if the kernel's round trips confirm it, and otherwise 0. A pause as long as the delay still rules
@@ -73,7 +73,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   }
 
   /// The recurring delay of the echoes if neither the network nor the hosts account for it, and otherwise 0.
-  double unknownMillis() {
+  double unexplainedDelayMillis() {
     double delay = delayMillis();
     double hosts =
         Math.max(
@@ -86,7 +86,9 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   private double delayMillis() {
     double delay = cluster.recurringMillis(link.measured().getDelays(), link.from(), link.to());
     double retransmission =
-        wayBack().mapToDouble(this::retransmissionMillis).reduce(retransmissionMillis(), Math::max);
+        reverseLink()
+            .mapToDouble(this::retransmissionMillis)
+            .reduce(retransmissionMillis(), Math::max);
     if (hasLossAtEitherEnd()) {
       retransmission = Math.max(retransmission, rtoMillis(link.measured()));
     }
@@ -103,10 +105,11 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
 
   /// The evidence of both hosts, because either one can delay an echo.
   private Stream<HostEvidence> hosts() {
-    return link.ends().stream().map(id -> new HostEvidence(cluster.of(id), limits));
+    return link.ends().stream().map(id -> new HostEvidence(cluster.telemetryOf(id), limits));
   }
 
   private Stream<HostEvidence> hostsDuringDelays() {
-    return hosts().map(host -> host.during(link.measured().getDelays(), cluster.of(link.from())));
+    return hosts()
+        .map(host -> host.during(link.measured().getDelays(), cluster.telemetryOf(link.from())));
   }
 }

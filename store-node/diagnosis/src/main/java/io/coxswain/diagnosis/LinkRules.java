@@ -22,20 +22,25 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
 
   Stream<Symptom> symptoms() {
     return Stream.concat(
-            cluster.links().stream().flatMap(link -> Stream.of(damage(link), oneWay(link))),
-            cluster.votersLinks().stream()
+            cluster.links().stream()
+                .flatMap(link -> Stream.of(checkCorruption(link), checkOneWayPath(link))),
+            cluster.voterLinks().stream()
                 .filter(this::isSettled)
-                .flatMap(
-                    link -> Stream.of(loss(link), distance(link), jitter(link), unknown(link))))
+                .flatMap(link ->
+                    Stream.of(
+                        checkPacketLoss(link),
+                        checkRoundTrip(link),
+                        checkJitter(link),
+                        checkUnexplainedDelay(link))))
         .flatMap(Optional::stream);
   }
 
-  private Optional<Symptom> damage(Link link) {
+  private Optional<Symptom> checkCorruption(Link link) {
     Peaks damaged = link.measured().getDamaged();
-    boolean goesOn =
+    boolean ongoing =
         damaged.getRecurringMillis() > 0
             || (damaged.getCount() > 0 && damaged.getNewestAgeMillis() < DAMAGE_MILLIS);
-    return !goesOn
+    return !ongoing
         ? Optional.empty()
         : Optional.of(
             new Symptom(
@@ -50,11 +55,11 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
 
   /// Detects a link that fails although its target is running. A member that no peer reaches or
   /// hears from is down, which is not a link failure.
-  private Optional<Symptom> oneWay(Link link) {
+  private Optional<Symptom> checkOneWayPath(Link link) {
     if (link.measured().getConnected()
         || !isFresh(link)
         || !isSettled(link)
-        || saysItIsSettling(link.to())) {
+        || probesReportSettling(link.to())) {
       return Optional.empty();
     }
     boolean heard = link.measured().getHeard();
@@ -72,13 +77,13 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                 heard ? 1 : 0,
                 "connections %s fail, although %s"
                     .formatted(
-                        way(link),
+                        describeDirection(link),
                         heard ? "the other direction works" : "other members can connect")));
   }
 
   /// Whether the member's probes report that it is settling. The leader has no telemetry from a
   /// restarted member while it still dials the old address.
-  private boolean saysItIsSettling(long id) {
+  private boolean probesReportSettling(long id) {
     return cluster.links().stream()
         .filter(link -> link.to() == id && isFresh(link))
         .map(Link::measured)
@@ -94,53 +99,56 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   }
 
   private boolean isFresh(Link link) {
-    return cluster.of(link.from()).getAgeMillis() < FRESH_MILLIS;
+    return cluster.telemetryOf(link.from()).getAgeMillis() < FRESH_MILLIS;
   }
 
   private boolean hasReported(long id, Link link) {
     return cluster.members().containsKey(id)
-        && cluster.of(id).getAgeMillis() < FRESH_MILLIS + evidence(link).distanceMillis();
+        && cluster.telemetryOf(id).getAgeMillis()
+            < FRESH_MILLIS + evidence(link).networkRoundTripMillis();
   }
 
-  private Optional<Symptom> loss(Link link) {
+  private Optional<Symptom> checkPacketLoss(Link link) {
     double loss = link.measured().getLoss();
     double needed =
-        limits.needed(evidence(link).distanceMillis(), evidence(link).retransmissionMillis());
+        limits.requiredTimeoutMillis(
+            evidence(link).networkRoundTripMillis(), evidence(link).retransmissionMillis());
     return link.measured().getLosing()
             && (limits.isNotable(needed) || limits.exceeds(loss, LOSS_NOTABLE))
         ? Optional.of(
-            limits.lateness(
+            limits.delaySymptom(
                 Cause.PACKET_LOSS,
                 link.ends(),
                 needed,
-                "%s of the messages %s are retransmitted".formatted(percent(loss), way(link))))
+                "%s of the messages %s are retransmitted"
+                    .formatted(percent(loss), describeDirection(link))))
         : Optional.empty();
   }
 
   /// Detects a long round trip. Spare tie-breakers are skipped because they are expected to be far
   /// away.
-  private Optional<Symptom> distance(Link link) {
+  private Optional<Symptom> checkRoundTrip(Link link) {
     if (cluster.spareTieBreakers().stream().anyMatch(link.ends()::contains)) {
       return Optional.empty();
     }
-    double roundTrip = evidence(link).distanceMillis();
+    double roundTrip = evidence(link).networkRoundTripMillis();
     double needed = limits.profile().roundTrips() * roundTrip;
     return limits.isNotable(needed)
         ? Optional.of(
-            limits.lateness(
+            limits.delaySymptom(
                 Cause.NETWORK_SLOW,
                 link.ends(),
                 Math.min(needed, Timing.ELECTION_MILLIS_MAX),
-                "the round trip %s is %s".formatted(way(link), millis(roundTrip))))
+                "the round trip %s is %s".formatted(describeDirection(link), millis(roundTrip))))
         : Optional.empty();
   }
 
-  private Optional<Symptom> jitter(Link link) {
-    return late(
+  private Optional<Symptom> checkJitter(Link link) {
+    return delaySymptom(
         Cause.NETWORK_JITTER, link, evidence(link).jitterMillis(), "TCP's round trips confirm it");
   }
 
-  private Optional<Symptom> unknown(Link link) {
+  private Optional<Symptom> checkUnexplainedDelay(Link link) {
     // A host that gets no CPU stops reporting, and its old telemetry does not show why.
     if (!hasReported(link.from(), link) || !hasReported(link.to(), link)) {
       return Optional.empty();
@@ -149,29 +157,32 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         link.measured().getPath() == LinkTelemetry.Path.DIRECT
             ? "TCP's round trips do not confirm it"
             : "TCP's round trips may not cover the whole path";
-    return late(
+    return delaySymptom(
         Cause.UNKNOWN_DELAY,
         link,
-        evidence(link).unknownMillis(),
+        evidence(link).unexplainedDelayMillis(),
         "the cause is unknown: neither host explains it, and " + kernel);
   }
 
-  private Optional<Symptom> late(Cause cause, Link link, double delay, String attribution) {
+  private Optional<Symptom> delaySymptom(Cause cause, Link link, double delay, String attribution) {
     double roundTrip = link.measured().getRoundTripMillis();
-    double needed = limits.needed(roundTrip, delay);
+    double needed = limits.requiredTimeoutMillis(roundTrip, delay);
     return delay > Math.max(JITTER_MILLIS_MIN, roundTrip) && limits.isNotable(needed)
         ? Optional.of(
-            limits.lateness(
+            limits.delaySymptom(
                 cause,
                 link.ends(),
                 needed,
                 "round trips %s repeatedly take %s instead of %s (%s)"
                     .formatted(
-                        way(link), millis(roundTrip + delay), millis(roundTrip), attribution)))
+                        describeDirection(link),
+                        millis(roundTrip + delay),
+                        millis(roundTrip),
+                        attribution)))
         : Optional.empty();
   }
 
-  private String way(Link link) {
+  private String describeDirection(Link link) {
     return "from " + cluster.name(link.from()) + " to " + cluster.name(link.to());
   }
 }

@@ -34,23 +34,29 @@ final class MemberRules {
     this.cluster = cluster;
     this.id = id;
     this.name = cluster.name(id);
-    this.measured = cluster.of(id);
+    this.measured = cluster.telemetryOf(id);
     this.host = new HostEvidence(measured, limits);
     this.limits = limits;
   }
 
   Stream<Symptom> symptoms() {
     return (cluster.voters().contains(id)
-            ? Stream.of(space(), disk(), backlog(), cpu(), pauses(), contact())
-            : Stream.of(space(), disk()))
+            ? Stream.of(
+                checkSpace(),
+                checkDisk(),
+                checkBacklog(),
+                checkCpu(),
+                checkPauses(),
+                checkQuorumDelay())
+            : Stream.of(checkSpace(), checkDisk()))
         .flatMap(Optional::stream);
   }
 
-  private Optional<Symptom> space() {
+  private Optional<Symptom> checkSpace() {
     SpaceAlarm alarm = measured.getSpaceAlarm();
     return !measured.hasSpaceAlarm()
         ? Optional.empty()
-        : found(
+        : symptom(
             Cause.SPACE_EXCEEDED,
             true,
             0,
@@ -63,10 +69,11 @@ final class MemberRules {
   }
 
   /// Detects a slow disk, which delays votes and writes but not heartbeats.
-  private Optional<Symptom> disk() {
+  private Optional<Symptom> checkDisk() {
     DiskTelemetry disk = measured.getDisk();
     double floor = host.syncFloorMillis();
-    double usual = Math.max(host.syncTailMillis(), floor > Fitness.HABIT_MILLIS_MIN ? floor : 0);
+    double usual =
+        Math.max(host.syncTailMillis(), floor > Fitness.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
     double third = limits.electionMillis() / 3.0;
     double stall = Fitness.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
@@ -76,7 +83,8 @@ final class MemberRules {
           "takes %s per fsync, but elections need less than %s"
               .formatted(millis(usual), millis(third)));
     }
-    if (host.during(disk.getStalls(), measured).beyondHost(disk.getStalls().getRecurringMillis())
+    if (host.during(disk.getStalls(), measured)
+            .unexplainedMillis(disk.getStalls().getRecurringMillis())
         > 0) {
       return slowDisk(
           true,
@@ -90,14 +98,14 @@ final class MemberRules {
                       ? ", which suggests exhausted burst credits or a noisy neighbor"
                       : ""));
     }
-    if (limits.exceeds(host.beyondHost(disk.getUnsyncedMillis()), stall)) {
+    if (limits.exceeds(host.unexplainedMillis(disk.getUnsyncedMillis()), stall)) {
       return slowDisk(
           true,
           disk.getUnsyncedMillis(),
           "has not completed an fsync for %s; the threshold is %s"
               .formatted(millis(disk.getUnsyncedMillis()), millis(stall)));
     }
-    double slow = usual > Fitness.HABIT_MILLIS_MIN ? usual : lastingSyncMillis();
+    double slow = usual > Fitness.RECURRING_DELAY_MILLIS_MIN ? usual : sustainedSyncMillis();
     return limits.exceeds(slow, SYNC_MILLIS_RECOMMENDED)
         ? slowDisk(
             false,
@@ -109,46 +117,47 @@ final class MemberRules {
   /// The p99 fsync latency of the last hour, capped at that of the last minute, or 0 if the host
   /// explains it. For an idle member the median is used, because the p99 may come from a past CPU
   /// shortage.
-  private double lastingSyncMillis() {
+  private double sustainedSyncMillis() {
     DiskTelemetry disk = measured.getDisk();
     if (cluster.isSettling(id)) {
       return 0;
     }
     if (disk.getRecentMillis() == 0) {
-      return host.beyondHost(disk.getSettledMedianMillis());
+      return host.unexplainedMillis(disk.getSettledMedianMillis());
     }
-    return host.beyondHost(Math.min(disk.getP99Millis(), host.syncTailMillis()));
+    return host.unexplainedMillis(Math.min(disk.getP99Millis(), host.syncTailMillis()));
   }
 
   private Optional<Symptom> slowDisk(boolean harmful, double size, String what) {
-    return found(
+    return symptom(
         Cause.SLOW_DISK,
         harmful,
         size,
         "the disk of " + name + " " + what + PressureRemarks.io(host.measured().getHost()));
   }
 
-  private Optional<Symptom> cpu() {
+  private Optional<Symptom> checkCpu() {
     double pause = host.cpuPauseMillis();
     return host.cpu()
         .evidence()
         .map(shortage ->
             limits
-                .lateness(
+                .delaySymptom(
                     Cause.CPU_STARVED,
                     List.of(id),
-                    limits.needed(0, pause),
+                    limits.requiredTimeoutMillis(0, pause),
                     name + shortage + (pause > 0 ? " and pauses for " + millis(pause) : ""))
                 .withSize(host.cpu().starvedShare()));
   }
 
-  private Optional<Symptom> pauses() {
+  private Optional<Symptom> checkPauses() {
     double pause = measured.getPauses().getRecurringMillis();
-    double needed = limits.needed(0, pause);
-    boolean notable = limits.isNotable(needed) || limits.exceeds(pause, Fitness.HABIT_MILLIS_MIN);
+    double needed = limits.requiredTimeoutMillis(0, pause);
+    boolean notable =
+        limits.isNotable(needed) || limits.exceeds(pause, Fitness.RECURRING_DELAY_MILLIS_MIN);
     return pause > SHORT_MILLIS && notable && !host.pausesAreCpuWaits()
         ? Optional.of(
-            limits.lateness(
+            limits.delaySymptom(
                 Cause.LONG_PAUSES,
                 List.of(id),
                 needed,
@@ -159,7 +168,7 @@ final class MemberRules {
   }
 
   /// A member that is short of CPU falls behind under any load, so the load is blamed only if many writes wait.
-  private Optional<Symptom> backlog() {
+  private Optional<Symptom> checkBacklog() {
     Peaks backlog = measured.getQueues().getBacklog();
     double wait = cluster.recurringMillis(backlog, id);
     if (wait <= host.during(backlog, measured).pauseMillis()
@@ -173,26 +182,26 @@ final class MemberRules {
     if (shortage.isEmpty()
         || cluster.members().values().stream()
             .anyMatch(member -> member.getQueues().getWrites() >= Findings.MANY_WRITES)) {
-      return found(Cause.OVERLOADED, true, wait, evidence);
+      return symptom(Cause.OVERLOADED, true, wait, evidence);
     }
     return backlog.getNewestAgeMillis() < BACKLOG_AGE_MILLIS_MAX
-        ? found(Cause.CPU_STARVED, true, wait, name + shortage.get() + ", and " + evidence)
+        ? symptom(Cause.CPU_STARVED, true, wait, name + shortage.get() + ", and " + evidence)
         : Optional.empty();
   }
 
-  private Optional<Symptom> contact() {
+  private Optional<Symptom> checkQuorumDelay() {
     long[] voters = cluster.voters().stream().mapToLong(Long::longValue).toArray();
     double delay = cluster.recurringMillis(measured.getContactDelays(), voters);
     double ofCpu =
         Arrays.stream(voters)
-            .mapToObj(voter -> new HostEvidence(cluster.of(voter), limits))
+            .mapToObj(voter -> new HostEvidence(cluster.telemetryOf(voter), limits))
             .filter(other -> other.cpu().isPresent())
             .mapToDouble(other -> other.during(measured.getContactDelays(), measured).delayMillis())
             .sum();
-    double needed = limits.neededForContact(delay);
+    double needed = limits.requiredTimeoutForQuorumGapMillis(delay);
     return delay > ofCpu && limits.exceeds(needed, (double) limits.electionMillis())
         ? Optional.of(
-            limits.lateness(
+            limits.delaySymptom(
                 Cause.TIMING_TOO_TIGHT,
                 List.of(id),
                 needed,
@@ -201,7 +210,7 @@ final class MemberRules {
         : Optional.empty();
   }
 
-  private Optional<Symptom> found(Cause cause, boolean harmful, double size, String evidence) {
+  private Optional<Symptom> symptom(Cause cause, boolean harmful, double size, String evidence) {
     return Optional.of(new Symptom(cause, List.of(id), harmful, size, evidence));
   }
 }

@@ -15,19 +15,19 @@ record PlannerInput(ClusterTelemetry cluster) {
 
   Measurements measurements(StallHistory history, boolean leases, Limits limits) {
     return new Measurements(
-        cluster.leads() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
+        cluster.isLeader() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
         cluster.voters().stream().map(cluster::name).collect(Collectors.toSet()),
         cluster.spareTieBreakers().stream().map(cluster::name).collect(Collectors.toSet()),
-        cluster.votersLinks().stream()
+        cluster.voterLinks().stream()
             .map(link ->
                 new LinkMeasurement(
                     cluster.name(link.from()),
                     cluster.name(link.to()),
-                    new LinkEvidence(cluster, link, limits).distanceMillis()))
+                    new LinkEvidence(cluster, link, limits).networkRoundTripMillis()))
             .toList(),
         history.stalls().stream().map(this::stall).toList(),
         cluster.voters().stream()
-            .mapToDouble(id -> cluster.of(id).getDisk().getP99Millis())
+            .mapToDouble(id -> cluster.telemetryOf(id).getDisk().getP99Millis())
             .max()
             .orElse(0),
         leases);

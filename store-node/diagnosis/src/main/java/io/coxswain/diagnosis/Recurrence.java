@@ -18,7 +18,7 @@ public final class Recurrence {
   private Recurrence() {}
 
   /// @param agesMillis the ages of the events, newest first
-  public static boolean goesOn(List<Long> agesMillis) {
+  public static boolean isOngoing(List<Long> agesMillis) {
     List<Long> current = agesMillis.subList(0, currentEvents(agesMillis));
     return current.size() >= EVENTS_MIN && current.getFirst() < quietMillis(current);
   }

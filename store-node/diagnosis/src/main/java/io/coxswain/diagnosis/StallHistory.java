@@ -76,7 +76,7 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
   }
 
   /// Ages the history in `before`, and adds the stalls that the members report.
-  static StallHistory after(
+  static StallHistory advance(
       PlannerMemory before,
       ClusterTelemetry cluster,
       Timing timing,
@@ -85,13 +85,13 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     long undisturbed = disturbed ? 0 : before.getUndisturbedMillis() + elapsedMillis;
     Map<Key, WriteStall> all = new LinkedHashMap<>();
     for (WriteStall stall : before.getStallsList()) {
-      all.put(new Key(stall), older(stall, elapsedMillis).build());
+      all.put(new Key(stall), agedBy(stall, elapsedMillis).build());
     }
     cluster
         .members()
         .forEach((id, member) -> {
           for (WriteStall own : member.getStallsList()) {
-            WriteStall.Builder stall = older(own, member.getAgeMillis()).setMemberId(id);
+            WriteStall.Builder stall = agedBy(own, member.getAgeMillis()).setMemberId(id);
             stall.setDisturbed(stall.getAgeMillis() > undisturbed);
             all.merge(new Key(stall.build()), stall.build(), StallHistory::updated);
           }
@@ -105,7 +105,7 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
             .filter(stall -> disturbed || !stall.getDisturbed())
             .filter(stall -> stall.getAgeMillis() < KEEP_MILLIS)
             .filter(stall -> stall.getKind() != Kind.UNRECOGNIZED)
-            .filter(stall -> !isDistance(stall, timing))
+            .filter(stall -> !isExplainedByRoundTrip(stall, timing))
             .sorted(Comparator.comparingLong(WriteStall::getAgeMillis))
             .toList();
     return new StallHistory(newestOfEachKind(current), undisturbed);
@@ -116,12 +116,12 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
   /// adapted. Otherwise they would keep the timeouts high after the round trip has shrunk again.
   /// The check uses the heartbeat interval because the round trip can shrink while members still
   /// report the gaps.
-  private static boolean isDistance(WriteStall stall, Timing timing) {
+  private static boolean isExplainedByRoundTrip(WriteStall stall, Timing timing) {
     return stall.getKind() == Kind.QUORUM_GAP
         && stall.getMillis() < DISTANCE_HEARTBEATS * timing.heartbeatMillis();
   }
 
-  private static WriteStall.Builder older(WriteStall stall, long millis) {
+  private static WriteStall.Builder agedBy(WriteStall stall, long millis) {
     return stall.toBuilder().setAgeMillis(stall.getAgeMillis() + millis);
   }
 

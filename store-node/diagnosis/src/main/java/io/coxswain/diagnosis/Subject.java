@@ -9,12 +9,12 @@ record Subject(Cause cause, String culprit) {
   /// Empty if a newer leader reported a cause that this member does not know.
   static Optional<Subject> of(Finding finding) {
     return Arrays.stream(Cause.values())
-        .filter(cause -> cause.word().equals(finding.getCause()))
+        .filter(cause -> cause.label().equals(finding.getCause()))
         .findFirst()
         .map(cause -> new Subject(cause, finding.getCulprit()));
   }
 
   boolean matches(Finding finding) {
-    return finding.getCause().equals(cause.word()) && finding.getCulprit().equals(culprit);
+    return finding.getCause().equals(cause.label()) && finding.getCulprit().equals(culprit);
   }
 }

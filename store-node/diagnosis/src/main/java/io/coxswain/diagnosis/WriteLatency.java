@@ -16,7 +16,7 @@ final class WriteLatency {
 
   WriteLatency(ClusterTelemetry cluster) {
     this.cluster = cluster;
-    this.links = cluster.votersLinks();
+    this.links = cluster.voterLinks();
     this.live = cluster.voters().stream().filter(cluster::isLiveVoter).toList();
   }
 
@@ -25,7 +25,7 @@ final class WriteLatency {
   }
 
   double writesPerSecond(long id) {
-    return live.contains(id) ? cluster.of(id).getWritesPerSecond() : 0;
+    return live.contains(id) ? cluster.telemetryOf(id).getWritesPerSecond() : 0;
   }
 
   /// The mean write latency if `leader` were the leader, weighted by each member's write rate.

@@ -106,7 +106,7 @@ class DiagnosisTest {
     assertThat(patient.after(20))
         .singleElement()
         .satisfies(finding -> {
-          assertThat(finding.getCause()).isEqualTo(cause.word());
+          assertThat(finding.getCause()).isEqualTo(cause.label());
           assertThat(finding.getEvidence()).contains(evidence);
           assertThat(finding.getHarmful()).isTrue();
           assertThat(finding.getSinceUnixMillis()).isEqualTo(2000);
@@ -125,7 +125,7 @@ class DiagnosisTest {
     patient.stalls(WriteStall.Kind.QUORUM_GAP, 1000);
     patient.tune();
     assertThat(patient.after(24).stream().noneMatch(Finding::getHarmful))
-        .isEqualTo(cause.isLateness());
+        .isEqualTo(cause.isMitigatedByLongerTimeout());
   }
 
   @Test

@@ -14,23 +14,23 @@ final class AppendEntriesHandler {
     if (core.isInstalling()) {
       return;
     }
-    if (!wellFormed(append)) {
-      core.ignore();
+    if (!isWellFormed(append)) {
+      core.countIgnored();
       return;
     }
     RaftLog log = core.log;
     if (append.prevIndex() < log.commit()) {
       // A stale append. Committed entries match every leader's log.
-      accepted(append.from(), log.commit());
+      acknowledge(append.from(), log.commit());
     } else if (log.isFull() && !append.entries().isEmpty()) {
       // The disk cannot keep up. The leader will probe and resend the entries.
-      core.ignore();
+      core.countIgnored();
     } else if (log.matches(append.prevIndex(), append.prevTerm())) {
-      log.take(append.entries());
+      log.appendFromLeader(append.entries());
       long lastSent = append.prevIndex() + append.entries().size();
       core.commitTo(Math.min(append.commit(), lastSent));
       if (!append.commitOnly()) {
-        accepted(append.from(), lastSent);
+        acknowledge(append.from(), lastSent);
       }
     } else {
       reject(append);
@@ -38,7 +38,7 @@ final class AppendEntriesHandler {
   }
 
   /// Whether the indexes are consecutive, and the terms neither decrease nor exceed the leader's.
-  private static boolean wellFormed(Message.Append append) {
+  private static boolean isWellFormed(Message.Append append) {
     long index = append.prevIndex();
     long term = append.prevTerm();
     boolean wellFormed = index >= 0 && term >= 0;
@@ -53,8 +53,8 @@ final class AppendEntriesHandler {
   /// Rejects an append with a hint for the next probe. Entries with a term above `prevTerm` cannot
   /// match, so the hint skips whole terms (the optimization at the end of thesis 3.5).
   private void reject(Message.Append append) {
-    long hint = core.log.agreementBefore(append.prevIndex(), append.prevTerm());
-    core.outbox.now(
+    long hint = core.log.findConflictByTerm(append.prevIndex(), append.prevTerm());
+    core.outbox.sendNow(
         Message.AppendReply.rejected(
             core.id(),
             append.from(),
@@ -65,13 +65,13 @@ final class AppendEntriesHandler {
   }
 
   /// Acknowledges the entries up to `index` once they and the term are on disk.
-  void accepted(long leader, long index) {
+  void acknowledge(long leader, long index) {
     Message reply = Message.AppendReply.accepted(core.id(), leader, core.term(), index);
-    PersistQueue persist = core.log.persist();
-    if (persist.persistedIndex() >= index && persist.termDurable(core.term())) {
-      core.outbox.now(reply);
+    PersistQueue persist = core.log.persistQueue();
+    if (persist.persistedIndex() >= index && persist.isTermDurable(core.term())) {
+      core.outbox.sendNow(reply);
     } else {
-      core.outbox.afterPersist(reply);
+      core.outbox.sendAfterPersist(reply);
     }
   }
 
@@ -85,7 +85,7 @@ final class AppendEntriesHandler {
       // The disk has lost acknowledged entries. Committing them anyway would be worse, so record
       // the loss and let the caller decide whether to stop.
       core.lostIndex = index;
-      core.ignore();
+      core.countIgnored();
       return;
     }
     core.commitTo(index);
@@ -93,21 +93,21 @@ final class AppendEntriesHandler {
 
   /// Handles a snapshot whose data has arrived. It is installed only if the log does not already
   /// cover it.
-  void offer(Message.InstallSnapshot offer) {
+  void handleSnapshot(Message.InstallSnapshot offer) {
     SnapshotMeta meta = offer.meta();
     if (core.isInstalling()) {
       return;
     }
     if (meta.term() > offer.term()) {
       // A leader cannot have entries from a term later than its own.
-      core.ignore();
+      core.countIgnored();
       return;
     }
     if (meta.index() <= core.log.commit()) {
-      accepted(offer.from(), core.log.commit());
+      acknowledge(offer.from(), core.log.commit());
     } else if (core.log.matches(meta.index(), meta.term())) {
       core.commitTo(meta.index());
-      accepted(offer.from(), meta.index());
+      acknowledge(offer.from(), meta.index());
     } else {
       core.install(meta);
     }

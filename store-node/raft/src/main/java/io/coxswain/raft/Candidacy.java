@@ -15,19 +15,19 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
   }
 
   /// Called when a quorum has granted its votes.
-  abstract void won();
+  abstract void onWon();
 
   /// Counts one response, and changes role if it decides the round.
-  final void count(long voter, boolean granted) {
+  final void countVote(long voter, boolean granted) {
     decide(round.record(voter, granted));
   }
 
   private void decide(VoteTally.Outcome outcome) {
     switch (outcome) {
-      case WON -> won();
+      case WON -> onWon();
       case LOST -> {
-        core.roundFailed();
-        core.follow(core.term(), MemberId.NONE);
+        core.recordFailedElection();
+        core.becomeFollower(core.term(), MemberId.NONE);
       }
       case OPEN -> {}
     }
@@ -39,7 +39,7 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
   }
 
   @Override
-  public final boolean hearsLeader() {
+  public final boolean hasLiveLeader() {
     return false;
   }
 
@@ -50,8 +50,8 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
 
   @Override
   public final void tick() {
-    if (round.isOver()) {
-      core.roundFailed();
+    if (round.hasExpired()) {
+      core.recordFailedElection();
       core.preCampaign();
     }
   }
@@ -60,13 +60,13 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
   public final void receive(Message message) {
     switch (message) {
       case Message.PreVoteReply reply when kind() == RoleKind.PRE_CANDIDATE ->
-          count(reply.from(), reply.granted());
+          countVote(reply.from(), reply.granted());
       case Message.VoteReply reply when kind() == RoleKind.CANDIDATE ->
-          count(reply.from(), reply.granted());
+          countVote(reply.from(), reply.granted());
       case Message.Append _, Message.Heartbeat _, Message.InstallSnapshot _ -> {
         // Ignore a delayed message from a leader whose process has exited.
         if (!core.isGone(message.from())) {
-          core.follow(core.term(), message.from());
+          core.becomeFollower(core.term(), message.from());
           core.receive(message);
         }
       }
@@ -86,9 +86,9 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
   }
 
   @Override
-  public final void hear(Input.Hint hint) {
+  public final void onHint(Input.Hint hint) {
     switch (hint) {
-      case Input.Reachable(long peer) when core.conf().isVoter(peer) -> round.hurry();
+      case Input.Reachable(long peer) when core.conf().isVoter(peer) -> round.resetBackoff();
       case Input.PeerGone _ -> decide(round.outcome());
       case Input.Reachable _,
           Input.Unreachable _,
@@ -98,8 +98,8 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
   }
 
   @Override
-  public final void hurry() {
-    round.hurry();
+  public final void campaignSooner() {
+    round.resetBackoff();
   }
 
   @Override

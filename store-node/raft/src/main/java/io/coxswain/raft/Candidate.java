@@ -4,11 +4,11 @@ package io.coxswain.raft;
 final class Candidate extends Candidacy {
   /// Whether this election is a leader transfer, in which voters ignore recent contact with the
   /// leader.
-  private final boolean sanctioned;
+  private final boolean isTransfer;
 
-  Candidate(Core core, boolean sanctioned) {
+  Candidate(Core core, boolean isTransfer) {
     super(core);
-    this.sanctioned = sanctioned;
+    this.isTransfer = isTransfer;
   }
 
   @Override
@@ -22,7 +22,7 @@ final class Candidate extends Candidacy {
       if (voter != core.id()) {
         // Persist its own vote first, so that this member cannot vote again in this term after a
         // crash.
-        core.outbox.afterPersist(request(voter));
+        core.outbox.sendAfterPersist(request(voter));
       }
     }
   }
@@ -35,18 +35,18 @@ final class Candidate extends Candidacy {
         core.log.lastIndex(),
         core.log.lastTerm(),
         core.retryNanos(),
-        sanctioned);
+        isTransfer);
   }
 
   @Override
-  public void persisted() {
-    if (core.log.persist().voteDurable(core.term(), core.id())) {
-      count(core.id(), true);
+  public void onPersisted() {
+    if (core.log.persistQueue().isVoteDurable(core.term(), core.id())) {
+      countVote(core.id(), true);
     }
   }
 
   @Override
-  void won() {
-    core.lead();
+  void onWon() {
+    core.becomeLeader();
   }
 }

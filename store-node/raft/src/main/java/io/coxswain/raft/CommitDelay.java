@@ -20,7 +20,7 @@ final class CommitDelay {
 
   private long deadlineNanos = Deadline.NEVER;
 
-  void proposed(long nowNanos) {
+  void onProposal(long nowNanos) {
     if (proposalExpectedNanos != Deadline.NEVER) {
       boolean late = Deadline.due(nowNanos, proposalExpectedNanos);
       score = Math.clamp(score + (late ? -1L : 1L), 0, SCORE_MAX);
@@ -28,7 +28,7 @@ final class CommitDelay {
     }
   }
 
-  void committed(long nowNanos) {
+  void onCommit(long nowNanos) {
     proposalExpectedNanos = Deadline.earlier(proposalExpectedNanos, nowNanos + WAIT_NANOS);
     if (score >= SCORE_TO_WAIT) {
       deadlineNanos = Deadline.earlier(deadlineNanos, nowNanos + WAIT_NANOS);

@@ -45,8 +45,8 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
     // A log begins with the entries that add the initial members. A member that starts empty and
     // misses those entries does not know the membership. Applying a later change could make it the
     // only voter.
-    boolean founded = !voters.isEmpty() || index == 1;
-    if (!founded || !allows(change)) {
+    boolean membershipKnown = !voters.isEmpty() || index == 1;
+    if (!membershipKnown || !allows(change)) {
       return this;
     }
     Long member = change.memberId();

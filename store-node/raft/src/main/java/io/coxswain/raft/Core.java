@@ -42,7 +42,7 @@ final class Core {
   private Role role;
   private long now;
   private @Nullable SnapshotMeta installing;
-  private int failedRounds;
+  private int failedElections;
   private long abstainUntilNanos;
 
   /// The members whose process is known to have exited. A member stays here until it is heard from
@@ -76,40 +76,40 @@ final class Core {
     switch (input) {
       case Input.Receive(Message message) -> receive(message);
       case Input.Tick _ -> role.tick();
-      case Input.Propose propose -> outbox.proposal(role.propose(propose.payloads()));
+      case Input.Propose propose -> outbox.addProposalResult(role.propose(propose.payloads()));
       case Input.ProposeConfChange(ConfChange change) ->
-          outbox.proposal(role.propose(List.of(new Payload.Membership(change))));
+          outbox.addProposalResult(role.propose(List.of(new Payload.Membership(change))));
       case Input.ReadIndex(long requestId) -> role.read(requestId);
       case Input.Persisted(long sequence) -> {
-        log.persist().completed(sequence);
-        role.persisted();
+        log.persistQueue().completed(sequence);
+        role.onPersisted();
       }
       case Input.Applied(long index) -> log.appliedTo(index);
       case Input.Compacted(long index) -> log.compactThrough(index);
       case Input.EntriesRead(long from, List<Entry> entries) -> {
-        log.readBack(from, entries);
-        role.entriesRead();
+        log.onEntriesRead(from, entries);
+        role.onEntriesRead();
       }
-      case Input.SnapshotInstalled(SnapshotMeta meta) -> installed(meta);
+      case Input.SnapshotInstalled(SnapshotMeta meta) -> onSnapshotInstalled(meta);
       case Input.SnapshotFailed(SnapshotMeta meta) -> endInstalling(meta);
       case Input.Campaign _ -> preCampaign();
       case Input.StepDown(long successor) -> stepDown(successor);
-      case Input.WidenTimer(long electionNanos) -> timing.widen(electionNanos);
-      case Input.AwaitQuorum(long nanos) -> timing.awaitQuorum(nanos);
+      case Input.WidenTimer(long electionNanos) -> timing.setLocalMinimum(electionNanos);
+      case Input.AwaitQuorum(long nanos) -> timing.setQuorumWait(nanos);
       case Input.RankLast(List<Long> voters) -> rankedLast = voters;
       case Input.Hint hint -> {
-        note(hint);
-        role.hear(hint);
+        trackLiveness(hint);
+        role.onHint(hint);
       }
     }
     log.evict();
   }
 
-  private void note(Input.Hint hint) {
+  private void trackLiveness(Input.Hint hint) {
     switch (hint) {
       case Input.PeerGone(long peer) -> {
         gone.add(peer);
-        forgetStrangers();
+        pruneGonePeers();
       }
       case Input.Reachable(long peer) -> gone.remove(peer);
       case Input.Unreachable _, Input.SnapshotSent _, Input.TransferLeadership _ -> {}
@@ -127,13 +127,13 @@ final class Core {
 
   /// Drops removed members from `gone`. They never send another message, and no election waits for
   /// them.
-  private void forgetStrangers() {
+  private void pruneGonePeers() {
     gone.removeIf(peer -> !conf.contains(peer) && peer != role.leader());
   }
 
   /// Marks a peer as alive. Call it only for messages that cannot have been queued since before the
   /// peer exited.
-  void lives(long peer) {
+  void markAlive(long peer) {
     gone.remove(peer);
   }
 
@@ -174,7 +174,7 @@ final class Core {
   }
 
   /// Counts a peer message that is ignored because it is invalid or cannot be processed.
-  void ignore() {
+  void countIgnored() {
     ignoredMessages++;
   }
 
@@ -183,7 +183,7 @@ final class Core {
   }
 
   /// Returns `span * fraction / 65536` without overflow.
-  static long share(long span, int fraction) {
+  static long fractionOf(long span, int fraction) {
     return span / FRACTION * fraction + span % FRACTION * fraction / FRACTION;
   }
 
@@ -191,7 +191,7 @@ final class Core {
 
   /// Becomes a follower in `newTerm`, which is the current term or a later one. `leader` may be
   /// [MemberId#NONE].
-  void follow(long newTerm, long leader) {
+  void becomeFollower(long newTerm, long leader) {
     if (newTerm > term) {
       term = newTerm;
       vote = MemberId.NONE;
@@ -213,28 +213,28 @@ final class Core {
 
   /// Starts an election in the next term (thesis 3.4).
   ///
-  /// @param sanctioned whether the leader requested it for a leader transfer
-  void campaign(boolean sanctioned) {
+  /// @param isTransfer whether the leader requested it for a leader transfer
+  void campaign(boolean isTransfer) {
     term++;
     vote = id();
-    enter(new Candidate(this, sanctioned));
+    enter(new Candidate(this, isTransfer));
   }
 
   private void stepDown(long successor) {
     if (role instanceof Leader && successor != id() && conf.isVoter(successor)) {
-      outbox.now(new Message.TimeoutNow(id(), successor, term));
+      outbox.sendNow(new Message.TimeoutNow(id(), successor, term));
       abstainUntilNanos = now + ABSTAINED_ELECTIONS * timing.electionNanos();
-      follow(term, MemberId.NONE);
+      becomeFollower(term, MemberId.NONE);
     }
   }
 
   /// Postpones an election timer that would expire soon after [Input.StepDown].
-  long afterAbstention(long deadlineNanos) {
+  long delayAfterStepDown(long deadlineNanos) {
     boolean early = deadlineNanos != Deadline.NEVER && deadlineNanos - abstainUntilNanos < 0;
     return early ? abstainUntilNanos : deadlineNanos;
   }
 
-  void lead() {
+  void becomeLeader() {
     enter(new Leader(this, retryNanos()));
   }
 
@@ -259,26 +259,26 @@ final class Core {
   /// repeated failures, so that an election eventually succeeds even if the round-trip time exceeds
   /// the timeout.
   long retryNanos() {
-    int doublings = Math.clamp(failedRounds - 1L, 0, RETRY_DOUBLINGS_MAX);
+    int doublings = Math.clamp(failedElections - 1L, 0, RETRY_DOUBLINGS_MAX);
     long election = timing.electionNanos();
     return Math.min(election << doublings, Math.max(election, RETRY_NANOS_MAX));
   }
 
-  void roundFailed() {
-    failedRounds++;
+  void recordFailedElection() {
+    failedElections++;
   }
 
   /// Whether to retry a lost election quickly. If a voter is known to be down, the loss came from a
   /// split vote or a stale log, and waiting for that voter cannot help. The retries are limited,
   /// because this assumption may be wrong.
   boolean retriesSoon() {
-    return failedRounds > 0
-        && failedRounds <= QUICK_ROUNDS_MAX
+    return failedElections > 0
+        && failedElections <= QUICK_ROUNDS_MAX
         && conf.voters().stream().anyMatch(this::isGone);
   }
 
-  void roundsForgiven() {
-    failedRounds = 0;
+  void resetFailedElections() {
+    failedElections = 0;
   }
 
   // Committing.
@@ -300,26 +300,27 @@ final class Core {
     while (index < limit && !newMembership) {
       bytes += log.sizeAt(++index);
       switch (log.changeAt(index)) {
-        case Payload.Membership(ConfChange change) -> newMembership = switchTo(change, index);
-        case Payload.Retiming retiming -> newTiming |= timing.committed(retiming.timing());
+        case Payload.Membership(ConfChange change) ->
+            newMembership = applyConfChange(change, index);
+        case Payload.Retiming retiming -> newTiming |= timing.applyCommitted(retiming.timing());
         case Payload.Empty _, Payload.Command _ -> {}
         case null -> {}
       }
     }
     log.commitTo(index);
-    role.committed(bytes);
+    role.onCommitted(bytes);
     if (newMembership) {
-      forgetStrangers();
-      outbox.conf(conf);
-      role.membershipChanged();
+      pruneGonePeers();
+      outbox.setConf(conf);
+      role.onMembershipChanged();
     }
     if (newTiming) {
-      outbox.timing(timing.history());
-      role.timingChanged();
+      outbox.setTiming(timing.history());
+      role.onTimingChanged();
     }
   }
 
-  private boolean switchTo(ConfChange change, long index) {
+  private boolean applyConfChange(ConfChange change, long index) {
     ConfState next = conf.after(change, index);
     boolean changed = !next.equals(conf);
     conf = next;
@@ -340,15 +341,15 @@ final class Core {
     installing = null;
   }
 
-  private void installed(SnapshotMeta meta) {
+  private void onSnapshotInstalled(SnapshotMeta meta) {
     endInstalling(meta);
-    log.restart(meta.index(), meta.term());
+    log.restore(meta.index(), meta.term());
     conf = meta.conf();
-    forgetStrangers();
-    outbox.conf(conf);
+    pruneGonePeers();
+    outbox.setConf(conf);
     timing.restore(meta.timing());
-    outbox.timing(meta.timing());
-    role.membershipChanged();
-    role.installed(meta.index());
+    outbox.setTiming(meta.timing());
+    role.onMembershipChanged();
+    role.onSnapshotInstalled(meta.index());
   }
 }

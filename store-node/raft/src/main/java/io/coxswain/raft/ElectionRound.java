@@ -22,7 +22,7 @@ final class ElectionRound {
 
   /// The current outcome, assuming that voters known to be down will not respond.
   VoteTally.Outcome outcome() {
-    return tally.among(core.conf().voters(), core::isGone);
+    return tally.outcome(core.conf().voters(), core::isGone);
   }
 
   /// The time at which the round expires. The jitter spans at least half the timeout, or competing
@@ -30,19 +30,19 @@ final class ElectionRound {
   long deadlineNanos() {
     long retry = core.retryNanos();
     long spread = Math.max(core.timing.jitterNanos(), retry / 2);
-    return startNanos + retry + Core.share(spread, fraction);
+    return startNanos + retry + Core.fractionOf(spread, fraction);
   }
 
-  boolean isOver() {
+  boolean hasExpired() {
     return Deadline.due(core.now(), deadlineNanos());
   }
 
   /// Resets the backoff because an election has become more likely to succeed. If the shorter
   /// timeout has already passed, the round expires after a random delay, because other members may
   /// react to the same event.
-  void hurry() {
-    core.roundsForgiven();
-    if (isOver()) {
+  void resetBackoff() {
+    core.resetFailedElections();
+    if (hasExpired()) {
       startNanos = core.now() - core.retryNanos();
     }
   }

@@ -91,17 +91,17 @@ public final class EntryBuffer {
 
   /// The [Entry#sizeBytes()] of the entry at `index`, even if it was evicted.
   int sizeAt(long index) {
-    return sizes[slot(known(index))];
+    return sizes[slot(checkIndex(index))];
   }
 
   /// Whether the entry at `index` is in memory.
-  boolean holds(long index) {
+  boolean isInMemory(long index) {
     return index > baseIndex && index <= lastIndex() && ring[slot(index)] != null;
   }
 
   /// The entry at `index`, which must be in memory.
   Entry get(long index) {
-    Entry entry = ring[slot(known(index))];
+    Entry entry = ring[slot(checkIndex(index))];
     if (entry == null) {
       throw new IllegalStateException("entry " + index + " was evicted, read it back first");
     }
@@ -110,7 +110,7 @@ public final class EntryBuffer {
 
   /// The membership or timing change at `index`, null if the entry there carries something else.
   @Nullable Payload changeAt(long index) {
-    Entry entry = ring[slot(known(index))];
+    Entry entry = ring[slot(checkIndex(index))];
     return entry != null && isChange(entry) ? entry.payload() : null;
   }
 
@@ -142,7 +142,7 @@ public final class EntryBuffer {
   /// Drops every entry after `index`.
   public void truncateAfter(long index) {
     while (lastIndex() > index) {
-      forget(lastIndex());
+      clearSlot(lastIndex());
       size--;
     }
     evictedIndex = Math.min(evictedIndex, lastIndex());
@@ -150,9 +150,9 @@ public final class EntryBuffer {
 
   /// Drops every entry up to and including `index`, which must be in the buffer.
   public void dropThrough(long index) {
-    long term = terms[slot(known(index))];
+    long term = terms[slot(checkIndex(index))];
     while (baseIndex < index) {
-      forget(firstIndex());
+      clearSlot(firstIndex());
       head = (head + 1) & (ring.length - 1);
       baseIndex++;
       size--;
@@ -167,7 +167,7 @@ public final class EntryBuffer {
   }
 
   /// Empties the buffer; the next entry is `index + 1`.
-  public void restart(long index, long term) {
+  public void reset(long index, long term) {
     ring = new @Nullable Entry[CAPACITY_MIN];
     terms = new long[CAPACITY_MIN];
     sizes = new int[CAPACITY_MIN];
@@ -210,7 +210,7 @@ public final class EntryBuffer {
   List<Entry> slice(long from, long to, long bytesMax) {
     int count = 0;
     long bytes = 0;
-    while (from + count <= to && holds(from + count)) {
+    while (from + count <= to && isInMemory(from + count)) {
       bytes += sizeAt(from + count);
       if (count > 0 && bytes > bytesMax) {
         break;
@@ -247,7 +247,7 @@ public final class EntryBuffer {
     };
   }
 
-  private void forget(long index) {
+  private void clearSlot(long index) {
     int slot = slot(index);
     ring[slot] = null;
     if (index > evictedIndex) {
@@ -255,7 +255,7 @@ public final class EntryBuffer {
     }
   }
 
-  private long known(long index) {
+  private long checkIndex(long index) {
     if (index <= baseIndex || index > lastIndex()) {
       throw new IndexOutOfBoundsException(
           "index " + index + " is outside " + firstIndex() + ".." + lastIndex());

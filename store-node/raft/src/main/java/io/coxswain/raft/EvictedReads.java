@@ -13,43 +13,43 @@ import java.util.Set;
 /// The number of reads is bounded, because each follower and the state machine need only one index
 /// at a time.
 final class EvictedReads {
-  private final Set<Long> underWay = new HashSet<>();
-  private final Map<Long, EntryBuffer> answers = new HashMap<>();
-  private List<Ready.LogRead> asked = new ArrayList<>();
+  private final Set<Long> inFlight = new HashSet<>();
+  private final Map<Long, EntryBuffer> results = new HashMap<>();
+  private List<Ready.LogRead> requests = new ArrayList<>();
 
   /// Returns the entries from `from` up to `to` if they were read in this turn: as many as fit in
   /// `bytesMax`, but at least one. Otherwise requests a read and returns none.
-  List<Entry> takeOrAsk(long from, long to, long bytesMax) {
-    EntryBuffer read = answers.get(from);
+  List<Entry> getOrRequest(long from, long to, long bytesMax) {
+    EntryBuffer read = results.get(from);
     if (read != null) {
       return read.slice(from, to, bytesMax);
     }
-    if (underWay.add(from)) {
-      asked.add(new Ready.LogRead(from, bytesMax));
+    if (inFlight.add(from)) {
+      requests.add(new Ready.LogRead(from, bytesMax));
     }
     return List.of();
   }
 
-  boolean isUnderWay(long from) {
-    return underWay.contains(from);
+  boolean isInFlight(long from) {
+    return inFlight.contains(from);
   }
 
-  void answered(long from, List<Entry> entries) {
-    underWay.remove(from);
+  void complete(long from, List<Entry> entries) {
+    inFlight.remove(from);
     if (!entries.isEmpty()) {
-      answers.put(from, EntryBuffer.of(from - 1, 0, entries));
+      results.put(from, EntryBuffer.of(from - 1, 0, entries));
     }
   }
 
-  boolean wantsMore() {
-    return !asked.isEmpty();
+  boolean hasRequests() {
+    return !requests.isEmpty();
   }
 
   /// Discards this turn's results, and returns the new read requests.
   List<Ready.LogRead> endTurn() {
-    answers.clear();
-    List<Ready.LogRead> reads = asked;
-    asked = new ArrayList<>();
+    results.clear();
+    List<Ready.LogRead> reads = requests;
+    requests = new ArrayList<>();
     return reads;
   }
 }

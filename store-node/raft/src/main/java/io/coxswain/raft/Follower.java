@@ -28,18 +28,18 @@ final class Follower implements Role {
   private long heardNanos;
 
   /// This member's random share of the election jitter, in 1/65536ths.
-  private final int fraction;
+  private final int jitterFraction;
 
   private int rank = RANK_UNKNOWN;
 
   /// The timeout of the candidate that this member voted for. This member waits at least as long.
   /// Only the new leader's heartbeat resets it, because an append does not carry the leader's
   /// timeout.
-  private long grantedNanos;
+  private long candidateTimeoutNanos;
 
   /// Whether to campaign at once, because a candidate with a staler log asked for a vote after the
   /// leader was down or silent for an election timeout.
-  private boolean called;
+  private boolean campaignNow;
 
   private final List<HeldPreVote> preVotes = new ArrayList<>();
 
@@ -47,7 +47,7 @@ final class Follower implements Role {
     this.core = core;
     this.leader = leader;
     this.heardNanos = core.now();
-    this.fraction = core.randomFraction();
+    this.jitterFraction = core.randomFraction();
     this.receiver = new AppendEntriesHandler(core);
     this.reads = new ForwardedReads(core);
   }
@@ -66,12 +66,12 @@ final class Follower implements Role {
 
   @Override
   public long deadlineNanos() {
-    long held = preVotes.isEmpty() ? Deadline.NEVER : guardEndNanos();
+    long held = preVotes.isEmpty() ? Deadline.NEVER : stickinessEndNanos();
     return Deadline.earlier(Deadline.earlier(electionDeadlineNanos(), held), reads.deadlineNanos());
   }
 
   private long electionDeadlineNanos() {
-    return core.afterAbstention(electionTimerNanos());
+    return core.delayAfterStepDown(electionTimerNanos());
   }
 
   private long electionTimerNanos() {
@@ -79,13 +79,13 @@ final class Follower implements Role {
     if (!mayCampaign && leader == MemberId.NONE) {
       return Deadline.NEVER;
     }
-    if (mayCampaign && (core.conf().voters().size() == 1 || called)) {
+    if (mayCampaign && (core.conf().voters().size() == 1 || campaignNow)) {
       return heardNanos;
     }
     if (isLeaderGone() || retriesSoon()) {
-      return heardNanos + goneSlotNanos();
+      return heardNanos + failoverDelayNanos();
     }
-    return heardNanos + windowNanos() + spread(core.timing.jitterNanos());
+    return heardNanos + electionTimeoutNanos() + jitterWithin(core.timing.jitterNanos());
   }
 
   private boolean isLeaderGone() {
@@ -93,37 +93,37 @@ final class Follower implements Role {
   }
 
   private boolean retriesSoon() {
-    return leader == MemberId.NONE && grantedNanos == 0 && core.retriesSoon();
+    return leader == MemberId.NONE && candidateTimeoutNanos == 0 && core.retriesSoon();
   }
 
   /// The delay before campaigning when a member is known to be down. The most up-to-date member, at
   /// rank 0, starts at once. A member without a rank picks a random delay.
-  private long goneSlotNanos() {
+  private long failoverDelayNanos() {
     return rank == RANK_UNKNOWN
-        ? spread(GONE_SLOT_NANOS * core.conf().voters().size())
+        ? jitterWithin(GONE_SLOT_NANOS * core.conf().voters().size())
         : GONE_SLOT_NANOS * rank;
   }
 
-  private long windowNanos() {
+  private long electionTimeoutNanos() {
     long own = leader == MemberId.NONE ? core.retryNanos() : core.timing.electionNanos();
-    return Math.max(own, grantedNanos);
+    return Math.max(own, candidateTimeoutNanos);
   }
 
   /// This member's jitter within `span`. Each member has a slot given by its rank, and a random
   /// offset within the slot. A member without a rank uses the whole span.
-  private long spread(long span) {
+  private long jitterWithin(long span) {
     if (rank == RANK_UNKNOWN) {
-      return Core.share(span, fraction);
+      return Core.fractionOf(span, jitterFraction);
     }
     long slot = span / core.conf().voters().size();
-    return slot * rank + Core.share(slot, fraction);
+    return slot * rank + Core.fractionOf(slot, jitterFraction);
   }
 
   @Override
   public void tick() {
     reads.repeatIfDue(leader);
-    if (!hearsLeader()) {
-      answerHeldPreVotes();
+    if (!hasLiveLeader()) {
+      replayDeferredPreVotes();
     }
     if (!Deadline.due(core.now(), electionDeadlineNanos())) {
       return;
@@ -137,29 +137,29 @@ final class Follower implements Role {
   }
 
   @Override
-  public boolean hearsLeader() {
-    return leader != MemberId.NONE && !isLeaderGone() && core.now() - guardEndNanos() < 0;
+  public boolean hasLiveLeader() {
+    return leader != MemberId.NONE && !isLeaderGone() && core.now() - stickinessEndNanos() < 0;
   }
 
-  private long guardEndNanos() {
-    return heardNanos + Math.max(core.timing.guardNanos(), grantedNanos);
+  private long stickinessEndNanos() {
+    return heardNanos + Math.max(core.timing.stickinessNanos(), candidateTimeoutNanos);
   }
 
   @Override
-  public void granted(long retryNanos) {
+  public void onVoteGranted(long retryNanos) {
     heardNanos = core.now();
-    grantedNanos = Math.clamp(retryNanos, 0, Core.RETRY_NANOS_MAX);
+    candidateTimeoutNanos = Math.clamp(retryNanos, 0, Core.RETRY_NANOS_MAX);
   }
 
   @Override
-  public void grantedPreVote(Message.PreVote request) {
+  public void onPreVoteGranted(Message.PreVote request) {
     if (isLeaderGone()) {
       heardNanos = core.now();
     }
   }
 
   @Override
-  public void holdPreVote(Message.PreVote request) {
+  public void deferPreVote(Message.PreVote request) {
     preVotes.removeIf(other -> other.request().from() == request.from());
     if (preVotes.size() < core.conf().voters().size()) {
       preVotes.add(new HeldPreVote(request, core.now()));
@@ -167,30 +167,30 @@ final class Follower implements Role {
   }
 
   /// Processes the deferred pre-votes, once the leader is considered down.
-  private void answerHeldPreVotes() {
+  private void replayDeferredPreVotes() {
     List<HeldPreVote> waiting = List.copyOf(preVotes);
     preVotes.clear();
     waiting.forEach(pre -> core.receive(pre.request()));
   }
 
   @Override
-  public void hear(Input.Hint hint) {
+  public void onHint(Input.Hint hint) {
     if (hint instanceof Input.PeerGone(long peer)) {
       // Drop the dead peer's pre-vote, because processing it later would mark the peer as alive.
       preVotes.removeIf(pre -> pre.request().from() == peer);
       if (peer == leader) {
         heardNanos = core.now();
-        answerHeldPreVotes();
+        replayDeferredPreVotes();
       }
     }
   }
 
   @Override
-  public void hurry() {
+  public void campaignSooner() {
     if (leader == MemberId.NONE) {
-      core.roundsForgiven();
+      core.resetFailedElections();
     }
-    called |= leader != MemberId.NONE && !hearsLeader();
+    campaignNow |= leader != MemberId.NONE && !hasLiveLeader();
   }
 
   // Messages from the leader.
@@ -199,18 +199,18 @@ final class Follower implements Role {
   public void receive(Message message) {
     switch (message) {
       case Message.Append append -> {
-        if (hears(append)) {
+        if (acceptLeader(append)) {
           receiver.append(append);
         }
       }
       case Message.Heartbeat heartbeat -> {
-        if (hears(heartbeat)) {
-          heartbeat(heartbeat);
+        if (acceptLeader(heartbeat)) {
+          handleHeartbeat(heartbeat);
         }
       }
       case Message.InstallSnapshot offer -> {
-        if (hears(offer)) {
-          receiver.offer(offer);
+        if (acceptLeader(offer)) {
+          receiver.handleSnapshot(offer);
         }
       }
       case Message.TimeoutNow order -> {
@@ -218,7 +218,7 @@ final class Follower implements Role {
           core.campaign(true);
         }
       }
-      case Message.ReadReply reply -> reads.answered(reply);
+      case Message.ReadReply reply -> reads.onReply(reply);
       case Message.PreVote _,
           Message.PreVoteReply _,
           Message.Vote _,
@@ -234,9 +234,9 @@ final class Follower implements Role {
 
   /// Records contact with the leader. Returns false for a message from a second leader in the same
   /// term, which is invalid.
-  private boolean hears(Message message) {
+  private boolean acceptLeader(Message message) {
     if (leader != MemberId.NONE && leader != message.from()) {
-      core.ignore();
+      core.countIgnored();
       return false;
     }
     leader = message.from();
@@ -244,32 +244,32 @@ final class Follower implements Role {
       return true;
     }
     heardNanos = core.now();
-    called = false;
+    campaignNow = false;
     preVotes.removeIf(pre -> core.now() - pre.sinceNanos() > HOLD_NANOS);
-    core.roundsForgiven();
+    core.resetFailedElections();
     return true;
   }
 
-  private void heartbeat(Message.Heartbeat heartbeat) {
+  private void handleHeartbeat(Message.Heartbeat heartbeat) {
     boolean ranked = heartbeat.rank() >= 0 && heartbeat.rank() < core.conf().voters().size();
     rank = ranked ? heartbeat.rank() : RANK_UNKNOWN;
-    core.timing.heard(core.term(), heartbeat.timing());
-    grantedNanos = 0;
+    core.timing.onHeartbeat(core.term(), heartbeat.timing());
+    candidateTimeoutNanos = 0;
     receiver.commit(heartbeat.commit());
-    core.outbox.now(
+    core.outbox.sendNow(
         new Message.HeartbeatReply(
-            core.id(), leader, core.term(), heartbeat.round(), core.timing.epochHeld()));
+            core.id(), leader, core.term(), heartbeat.round(), core.timing.adoptedEpoch()));
   }
 
   @Override
-  public void lateSnapshot(Message.InstallSnapshot offer) {
-    receiver.offer(offer);
+  public void onSnapshotFromOldTerm(Message.InstallSnapshot offer) {
+    receiver.handleSnapshot(offer);
   }
 
   @Override
-  public void installed(long index) {
+  public void onSnapshotInstalled(long index) {
     if (leader != MemberId.NONE) {
-      receiver.accepted(leader, index);
+      receiver.acknowledge(leader, index);
     }
   }
 
@@ -280,7 +280,7 @@ final class Follower implements Role {
     if (leader == MemberId.NONE) {
       return new ProposalResult.Refused(ProposalResult.Reason.NO_LEADER);
     }
-    core.outbox.now(new Message.ProposeForward(core.id(), leader, core.term(), payloads));
+    core.outbox.sendNow(new Message.ProposeForward(core.id(), leader, core.term(), payloads));
     return new ProposalResult.Forwarded(leader, core.term());
   }
 

@@ -30,9 +30,9 @@ final class ForwardedReads {
     requestNewest(leader);
   }
 
-  void answered(Message.ReadReply reply) {
+  void onReply(Message.ReadReply reply) {
     while (waiting.contains(reply.requestId())) {
-      core.outbox.read(waiting.removeFirst(), reply.index());
+      core.outbox.completeRead(waiting.removeFirst(), reply.index());
     }
   }
 
@@ -45,7 +45,7 @@ final class ForwardedReads {
   private void requestNewest(long leader) {
     repeatAtNanos =
         core.now() + Timing.HEARTBEATS_PER_ELECTION_MIN * core.timing.current().heartbeatNanos();
-    core.outbox.now(new Message.ReadRequest(core.id(), leader, core.term(), waiting.getLast()));
+    core.outbox.sendNow(new Message.ReadRequest(core.id(), leader, core.term(), waiting.getLast()));
   }
 
   long deadlineNanos() {

@@ -7,14 +7,14 @@ package io.coxswain.raft;
 final class HeartbeatRounds {
   /// The number of send times kept. A response to an older round only shows that its sender is
   /// alive. A voter with seconds of latency is hundreds of rounds behind.
-  private static final int REMEMBERED = 1024;
+  private static final int TRACKED_ROUNDS = 1024;
 
-  private final long[] sentNanos = new long[REMEMBERED];
+  private final long[] sentNanos = new long[TRACKED_ROUNDS];
   private long latest;
 
   long begin(long nowNanos) {
     latest++;
-    sentNanos[(int) (latest % REMEMBERED)] = nowNanos;
+    sentNanos[(int) (latest % TRACKED_ROUNDS)] = nowNanos;
     return latest;
   }
 
@@ -23,11 +23,11 @@ final class HeartbeatRounds {
   }
 
   /// Whether `round` has begun and its send time is still recorded.
-  boolean remembers(long round) {
-    return round > 0 && round <= latest && latest - round < REMEMBERED;
+  boolean isTracked(long round) {
+    return round > 0 && round <= latest && latest - round < TRACKED_ROUNDS;
   }
 
   long sentNanos(long round) {
-    return sentNanos[(int) (round % REMEMBERED)];
+    return sentNanos[(int) (round % TRACKED_ROUNDS)];
   }
 }

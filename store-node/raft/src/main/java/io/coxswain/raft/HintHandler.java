@@ -18,14 +18,14 @@ final class HintHandler {
   }
 
   /// Handles a hint, and returns whether the leader may have messages to send.
-  boolean hear(Input.Hint hint) {
+  boolean handle(Input.Hint hint) {
     return switch (hint) {
       case Input.TransferLeadership(long to) -> transfer(to);
       case Input.SnapshotSent(long to, boolean ok) -> {
         Peer peer = peers.get(to);
         if (peer != null) {
           peer.progress.snapshotSent(ok);
-          peer.appendMoved(core.now());
+          peer.resetStallTimer(core.now());
         }
         yield false;
       }
@@ -52,7 +52,7 @@ final class HintHandler {
     if (peer == null || !core.conf().isVoter(to)) {
       return false;
     }
-    transfer.begin(peer, tempo.windowNanos());
+    transfer.begin(peer, tempo.effectiveTimeoutNanos());
     return true;
   }
 
@@ -60,7 +60,7 @@ final class HintHandler {
   /// rejected.
   private static void probe(@Nullable Peer peer) {
     if (peer != null && peer.progress.state() == ProgressState.REPLICATE) {
-      peer.progress.probe();
+      peer.progress.becomeProbe();
     }
   }
 }

@@ -22,7 +22,7 @@ final class Leader implements Role {
   private final ReadQuorum readQuorum = new ReadQuorum();
   private final CommitDelay commitDelay = new CommitDelay();
   private final ProposalGate gate;
-  private long heartbeatNanos;
+  private long lastHeartbeatNanos;
   private long confirmedRound;
 
   /// Whether [#flush()] may have messages to send.
@@ -32,7 +32,7 @@ final class Leader implements Role {
   Leader(Core core, long retryNanos) {
     this.core = core;
     peers = new Peers(core);
-    peers.align();
+    peers.syncWithMembership();
     tempo = new LeaderTempo(core, peers, retryNanos);
     transfer = new LeadershipTransfer(core);
     hints = new HintHandler(core, peers, tempo, transfer);
@@ -60,7 +60,7 @@ final class Leader implements Role {
 
   /// Always true, because a leader that loses its quorum steps down by itself.
   @Override
-  public boolean hearsLeader() {
+  public boolean hasLiveLeader() {
     return true;
   }
 
@@ -77,11 +77,12 @@ final class Leader implements Role {
   }
 
   private long broadcastDeadlineNanos() {
-    return Deadline.earlier(heartbeatNanos + tempo.heartbeatNanos(), readQuorum.deadlineNanos());
+    return Deadline.earlier(
+        lastHeartbeatNanos + tempo.heartbeatNanos(), readQuorum.deadlineNanos());
   }
 
   private long quorumDeadlineNanos() {
-    long wait = Math.max(tempo.windowNanos(), core.timing.quorumWaitNanos());
+    long wait = Math.max(tempo.effectiveTimeoutNanos(), core.timing.quorumWaitNanos());
     return core.conf().voters().size() == 1
         ? Deadline.NEVER
         : core.now() - peers.quorumSilenceNanos() + wait;
@@ -94,25 +95,25 @@ final class Leader implements Role {
       commitDelay.end();
       dirty = true;
     }
-    dirty |= reads.wantsRound();
+    dirty |= reads.isRoundDue();
     if (Deadline.due(core.now(), quorumDeadlineNanos())) {
-      core.follow(core.term(), MemberId.NONE);
+      core.becomeFollower(core.term(), MemberId.NONE);
     } else if (Deadline.due(core.now(), broadcastDeadlineNanos())) {
-      tempo.settle(gate.ownTermCommitted());
+      tempo.maybeAdoptEpoch(gate.ownTermCommitted());
       broadcastHeartbeat();
     }
   }
 
   private void broadcastHeartbeat() {
-    heartbeatNanos = core.now();
-    readQuorum.askedEverybody();
+    lastHeartbeatNanos = core.now();
+    readQuorum.onBroadcast();
     sendHeartbeats(rounds.begin(core.now()), peers.all());
   }
 
   private void beginReadRound() {
-    if (readQuorum.isKnown(core.now())) {
+    if (readQuorum.hasFastVoters(core.now())) {
       long round = rounds.begin(core.now());
-      sendHeartbeats(round, readQuorum.ask(round, core.now()));
+      sendHeartbeats(round, readQuorum.beginRound(round, core.now()));
     } else {
       broadcastHeartbeat();
     }
@@ -122,16 +123,16 @@ final class Leader implements Role {
     if (gate.ownTermCommitted()) {
       reads.begin(round);
     }
-    List<Long> succession = peers.succession(tempo.windowNanos());
+    List<Long> succession = peers.successionOrder(tempo.effectiveTimeoutNanos());
     for (Peer peer : receivers) {
-      core.outbox.now(
+      core.outbox.sendNow(
           new Message.Heartbeat(
               core.id(),
               peer.id,
               core.term(),
               Math.min(peer.progress.match(), core.log.commit()),
               round,
-              tempo.wire(),
+              tempo.advertisedTiming(),
               succession.indexOf(peer.id)));
     }
     confirmRounds();
@@ -141,14 +142,15 @@ final class Leader implements Role {
     long round = peers.quorumRound(rounds.latest());
     if (round > confirmedRound) {
       confirmedRound = round;
-      boolean answeredReads = reads.confirm(round);
-      if (rounds.remembers(round)) {
-        tempo.quorumAnswered(core.now() - rounds.sentNanos(round));
-        if (answeredReads) {
-          readQuorum.confirmed(round, peers.votersAt(round), rounds.sentNanos(round), core.now());
+      boolean completedReads = reads.confirm(round);
+      if (rounds.isTracked(round)) {
+        tempo.recordQuorumRoundTrip(core.now() - rounds.sentNanos(round));
+        if (completedReads) {
+          readQuorum.onConfirmed(
+              round, peers.votersThatAcked(round), rounds.sentNanos(round), core.now());
         }
       }
-      dirty |= reads.wantsRound() || (answeredReads && commitDelay.isWaiting());
+      dirty |= reads.isRoundDue() || (completedReads && commitDelay.isWaiting());
     }
   }
 
@@ -160,14 +162,14 @@ final class Leader implements Role {
     if (peer == null) {
       return;
     }
-    peer.heard(core.now());
+    peer.recordContact(core.now());
     if (gate.leavesOneVoter() && core.conf().isVoter(peer.id)) {
-      transfer.begin(peer, tempo.windowNanos());
+      transfer.begin(peer, tempo.effectiveTimeoutNanos());
     }
     switch (message) {
-      case Message.AppendReply reply -> appendReply(peer, reply);
-      case Message.HeartbeatReply reply -> heartbeatReply(peer, reply);
-      case Message.ReadRequest request -> readRequest(peer, request.requestId());
+      case Message.AppendReply reply -> handleAppendReply(peer, reply);
+      case Message.HeartbeatReply reply -> handleHeartbeatReply(peer, reply);
+      case Message.ReadRequest request -> handleReadRequest(peer, request.requestId());
       case Message.ProposeForward forward -> {
         if (!forward.payloads().isEmpty()) {
           propose(forward.payloads());
@@ -179,30 +181,30 @@ final class Leader implements Role {
           Message.InstallSnapshot _,
           Message.ReadReply _,
           Message.TimeoutNow _ ->
-          core.ignore();
+          core.countIgnored();
       case Message.PreVote _, Message.PreVoteReply _, Message.Vote _, Message.VoteReply _ -> {
         // Late messages from the election that this member won.
       }
     }
   }
 
-  private void appendReply(Peer peer, Message.AppendReply reply) {
-    if (replication.take(peer, reply)) {
-      commitWhatAQuorumHolds();
-      transfer.orderIfCaughtUp(peer);
+  private void handleAppendReply(Peer peer, Message.AppendReply reply) {
+    if (replication.handleReply(peer, reply)) {
+      maybeCommit();
+      transfer.sendTimeoutNowIfCaughtUp(peer);
     }
     dirty = true;
   }
 
-  private void heartbeatReply(Peer peer, Message.HeartbeatReply reply) {
-    if (!rounds.remembers(reply.round())) {
+  private void handleHeartbeatReply(Peer peer, Message.HeartbeatReply reply) {
+    if (!rounds.isTracked(reply.round())) {
       return;
     }
-    peer.answered(reply.round(), rounds.sentNanos(reply.round()));
-    peer.holdsEpoch(reply.timingEpoch());
-    tempo.settle(gate.ownTermCommitted());
-    transfer.orderIfCaughtUp(peer);
-    replication.lookIntoStall(peer, tempo.heartbeatNanos());
+    peer.recordHeartbeatAck(reply.round(), rounds.sentNanos(reply.round()));
+    peer.recordTimingEpoch(reply.timingEpoch());
+    tempo.maybeAdoptEpoch(gate.ownTermCommitted());
+    transfer.sendTimeoutNowIfCaughtUp(peer);
+    replication.probeIfStalled(peer, tempo.heartbeatNanos());
     dirty = true;
     confirmRounds();
   }
@@ -212,13 +214,13 @@ final class Leader implements Role {
   @Override
   public ProposalResult propose(List<Payload> payloads) {
     Optional<Reason> refusal =
-        transfer.isUnderWay() ? Optional.of(Reason.TRANSFERRING) : gate.refusal(payloads);
+        transfer.isInProgress() ? Optional.of(Reason.TRANSFERRING) : gate.refusalReason(payloads);
     if (refusal.isPresent()) {
       return new ProposalResult.Refused(refusal.get());
     }
     long firstIndex = core.log.lastIndex() + 1;
     payloads.forEach(this::append);
-    commitDelay.proposed(core.now());
+    commitDelay.onProposal(core.now());
     return new ProposalResult.Accepted(core.term(), firstIndex, payloads.size());
   }
 
@@ -228,19 +230,19 @@ final class Leader implements Role {
   }
 
   @Override
-  public void persisted() {
-    commitWhatAQuorumHolds();
+  public void onPersisted() {
+    maybeCommit();
   }
 
   @Override
-  public void entriesRead() {
+  public void onEntriesRead() {
     dirty = true;
   }
 
   /// Commits the entries that a quorum has on disk. Only an entry of the current term commits by
   /// counting replicas, and older entries commit with it. An older entry could be overwritten even
   /// though a quorum has it (thesis 3.6.2).
-  private void commitWhatAQuorumHolds() {
+  private void maybeCommit() {
     while (core.role() == this) {
       long reached = Math.min(peers.quorumMatch(), gate.commitMax());
       if (reached <= core.log.commit() || core.log.termAt(reached) != core.term()) {
@@ -251,33 +253,33 @@ final class Leader implements Role {
   }
 
   @Override
-  public void committed(long bytes) {
+  public void onCommitted(long bytes) {
     gate.committed(bytes);
-    commitDelay.committed(core.now());
+    commitDelay.onCommit(core.now());
     if (gate.ownTermCommitted()) {
-      core.roundsForgiven();
+      core.resetFailedElections();
     }
     dirty = true;
   }
 
   @Override
-  public void membershipChanged() {
+  public void onMembershipChanged() {
     peers.all().forEach(peer -> peer.awaitCommit(core.log.commit()));
-    readQuorum.forget();
+    readQuorum.clear();
     if (gate.committedPairRemoval()) {
       // The other voter exits when it learns of this commit. If a crash made this member forget
       // the commit, it would wait for that member's vote forever.
-      core.log.persist().syncCommit();
+      core.log.persistQueue().syncCommit();
     }
-    for (Peer gone : peers.align()) {
+    for (Peer removed : peers.syncWithMembership()) {
       // A final append tells the removed member that its removal has committed. It gets no further
       // messages.
-      replication.send(gone, tempo.windowNanos());
+      replication.send(removed, tempo.effectiveTimeoutNanos());
     }
     if (!core.conf().isVoter(core.id())) {
       sendAppends();
-      handOver();
-      core.follow(core.term(), MemberId.NONE);
+      transferToSuccessor();
+      core.becomeFollower(core.term(), MemberId.NONE);
     } else if (!core.conf().isVoter(transfer.target())) {
       transfer.abort();
     }
@@ -285,19 +287,19 @@ final class Leader implements Role {
 
   /// Tells a fully caught-up voter to campaign when this leader is removed, so that the cluster
   /// need not wait for an election timeout.
-  private void handOver() {
-    for (Long heir : peers.succession(tempo.windowNanos())) {
-      Peer peer = peers.get(heir);
+  private void transferToSuccessor() {
+    for (Long successor : peers.successionOrder(tempo.effectiveTimeoutNanos())) {
+      Peer peer = peers.get(successor);
       if (peer != null && peer.progress.match() == core.log.lastIndex()) {
-        core.outbox.now(new Message.TimeoutNow(core.id(), heir, core.term()));
+        core.outbox.sendNow(new Message.TimeoutNow(core.id(), successor, core.term()));
         return;
       }
     }
   }
 
   @Override
-  public void timingChanged() {
-    tempo.changed();
+  public void onTimingChanged() {
+    tempo.onTimingChanged();
     broadcastHeartbeat();
   }
 
@@ -311,7 +313,7 @@ final class Leader implements Role {
   /// Handles a follower's ReadIndex request. It carries this term and was sent after its reads
   /// arrived, so it counts as that follower's heartbeat response. If the two members are a quorum,
   /// no round is needed.
-  private void readRequest(Peer peer, long requestId) {
+  private void handleReadRequest(Peer peer, long requestId) {
     if (gate.ownTermCommitted() && peers.isQuorumWith(peer)) {
       reads.reply(peer.id, requestId, core.log.commit());
       dirty = true;
@@ -328,8 +330,8 @@ final class Leader implements Role {
   // Link events and transfer requests.
 
   @Override
-  public void hear(Input.Hint hint) {
-    dirty |= hints.hear(hint);
+  public void onHint(Input.Hint hint) {
+    dirty |= hints.handle(hint);
   }
 
   // Sending.
@@ -344,20 +346,20 @@ final class Leader implements Role {
     if (dirty) {
       dirty = false;
       sendAppends();
-      if (reads.wantsRound() && gate.ownTermCommitted()) {
+      if (reads.isRoundDue() && gate.ownTermCommitted()) {
         beginReadRound();
       }
     }
   }
 
   private void sendAppends() {
-    if (transfer.isUnderWay()) {
+    if (transfer.isInProgress()) {
       commitDelay.end();
     }
     boolean owesCommit = false;
     for (Peer peer : peers.all()) {
-      replication.send(peer, tempo.windowNanos());
-      owesCommit |= peer.progress.owesCommit(core.log.commit());
+      replication.send(peer, tempo.effectiveTimeoutNanos());
+      owesCommit |= peer.progress.needsCommitUpdate(core.log.commit());
     }
     if (!owesCommit) {
       commitDelay.end();
@@ -368,7 +370,7 @@ final class Leader implements Role {
   public void leave() {
     reads.dropAll();
     if (!gate.ownTermCommitted()) {
-      core.roundFailed();
+      core.recordFailedElection();
     }
   }
 }

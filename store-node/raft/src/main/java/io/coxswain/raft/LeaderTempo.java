@@ -12,14 +12,14 @@ final class LeaderTempo {
   private long heartbeatNanos;
   private long electionNanos;
 
-  /// The timeout of the election that this leader won. It is a lower bound of [#windowNanos()]
+  /// The timeout of the election that this leader won. It is a lower bound of [#effectiveTimeoutNanos()]
   /// until a quorum responds fast enough for the replicated election timeout, and 0 after that.
   private long retryNanos;
 
   /// Recent worst round trip to a quorum.
   private long quorumRttNanos;
 
-  private boolean settled;
+  private boolean epochAdopted;
 
   LeaderTempo(Core core, Peers peers, long retryNanos) {
     this.core = core;
@@ -49,30 +49,30 @@ final class LeaderTempo {
 
   /// The leader's effective election timeout: how long it stays leader without hearing from a
   /// quorum. It always exceeds the recent round-trip time to a quorum.
-  long windowNanos() {
+  long effectiveTimeoutNanos() {
     return Math.max(Math.max(electionNanos, retryNanos), 2 * quorumRttNanos + heartbeatNanos);
   }
 
   /// The timing that heartbeats carry.
-  Timing wire() {
+  Timing advertisedTiming() {
     Timing current = core.timing.current();
     return new Timing(
         current.epoch(),
         heartbeatNanos,
-        Math.min(windowNanos(), Timing.ELECTION_NANOS_MAX),
+        Math.min(effectiveTimeoutNanos(), Timing.ELECTION_NANOS_MAX),
         current.jitterNanos());
   }
 
   /// Applies the immediately safe parts of a committed timing change.
-  void changed() {
+  void onTimingChanged() {
     Timing current = core.timing.current();
     heartbeatNanos = Math.min(heartbeatNanos, current.heartbeatNanos());
     electionNanos = Math.max(electionNanos, current.electionNanos());
-    settled = false;
+    epochAdopted = false;
   }
 
   /// A quorum has answered a heartbeat that was sent `roundTripNanos` ago.
-  void quorumAnswered(long roundTripNanos) {
+  void recordQuorumRoundTrip(long roundTripNanos) {
     quorumRttNanos = Math.max(roundTripNanos, quorumRttNanos - quorumRttNanos / 8);
     if (2 * roundTripNanos + heartbeatNanos <= electionNanos) {
       retryNanos = 0;
@@ -82,15 +82,15 @@ final class LeaderTempo {
   /// Switches fully to the current epoch once every reachable voter has acknowledged it. It first
   /// waits for a commit in this term, because the log may hold a newer epoch from an earlier
   /// leader.
-  void settle(boolean ownTermCommitted) {
-    if (settled || !ownTermCommitted) {
+  void maybeAdoptEpoch(boolean ownTermCommitted) {
+    if (epochAdopted || !ownTermCommitted) {
       return;
     }
     Timing current = core.timing.current();
-    if (peers.reachableVotersHold(current.epoch(), windowNanos())) {
+    if (peers.activeVotersHaveEpoch(current.epoch(), effectiveTimeoutNanos())) {
       heartbeatNanos = current.heartbeatNanos();
       electionNanos = current.electionNanos();
-      settled = true;
+      epochAdopted = true;
     }
   }
 }

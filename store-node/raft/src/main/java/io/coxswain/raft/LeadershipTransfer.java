@@ -16,7 +16,7 @@ final class LeadershipTransfer {
     return target;
   }
 
-  boolean isUnderWay() {
+  boolean isInProgress() {
     return target != MemberId.NONE;
   }
 
@@ -31,14 +31,14 @@ final class LeadershipTransfer {
     target = peer.id;
     deadlineNanos = core.now() + timeoutNanos;
     peer.progress.allowProbe();
-    orderIfCaughtUp(peer);
+    sendTimeoutNowIfCaughtUp(peer);
   }
 
   /// Tells `peer` to campaign if it is the target and has the whole log. This repeats on each
   /// response, because the message may be lost. A duplicate has a stale term and is ignored.
-  void orderIfCaughtUp(Peer peer) {
+  void sendTimeoutNowIfCaughtUp(Peer peer) {
     if (peer.id == target && peer.progress.match() == core.log.lastIndex()) {
-      core.outbox.now(new Message.TimeoutNow(core.id(), target, core.term()));
+      core.outbox.sendNow(new Message.TimeoutNow(core.id(), target, core.term()));
     }
   }
 

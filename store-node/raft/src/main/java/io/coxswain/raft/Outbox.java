@@ -17,11 +17,11 @@ final class Outbox {
   private @Nullable ConfState conf;
   private @Nullable TimingHistory timing;
 
-  void now(Message message) {
+  void sendNow(Message message) {
     messagesNow.add(message);
   }
 
-  void afterPersist(Message message) {
+  void sendAfterPersist(Message message) {
     messagesAfterPersist.add(message);
   }
 
@@ -31,7 +31,7 @@ final class Outbox {
     messagesNow.clear();
   }
 
-  void read(long requestId, long index) {
+  void completeRead(long requestId, long index) {
     readStates.add(new Ready.ReadState(requestId, index));
   }
 
@@ -39,7 +39,7 @@ final class Outbox {
     droppedReads.add(requestId);
   }
 
-  void proposal(ProposalResult result) {
+  void addProposalResult(ProposalResult result) {
     proposals.add(result);
   }
 
@@ -51,11 +51,11 @@ final class Outbox {
     snapshotToInstall = meta;
   }
 
-  void conf(ConfState inForce) {
+  void setConf(ConfState inForce) {
     conf = inForce;
   }
 
-  void timing(TimingHistory inForce) {
+  void setTiming(TimingHistory inForce) {
     timing = inForce;
   }
 

@@ -14,9 +14,9 @@ final class Peer {
   private boolean everHeard;
 
   /// Newest heartbeat round it has answered, and when that round was sent.
-  private long answeredRound;
+  private long ackedRound;
 
-  private long answeredSentNanos;
+  private long ackedSentNanos;
 
   /// The newest timing epoch that the peer has adopted.
   private long timingEpoch;
@@ -32,11 +32,11 @@ final class Peer {
     this.id = id;
     this.progress = progress;
     this.heardNanos = nowNanos;
-    this.answeredSentNanos = nowNanos;
+    this.ackedSentNanos = nowNanos;
     this.appendNanos = nowNanos;
   }
 
-  void heard(long nowNanos) {
+  void recordContact(long nowNanos) {
     heardNanos = nowNanos;
     everHeard = true;
   }
@@ -50,26 +50,26 @@ final class Peer {
   }
 
   /// Whether anything was heard from it within `windowNanos`.
-  boolean isHeard(long nowNanos, long windowNanos) {
+  boolean isRecentlyActive(long nowNanos, long windowNanos) {
     return silenceNanos(nowNanos) < windowNanos;
   }
 
-  void answered(long round, long sentNanos) {
-    if (round > answeredRound) {
-      answeredRound = round;
-      answeredSentNanos = sentNanos;
+  void recordHeartbeatAck(long round, long sentNanos) {
+    if (round > ackedRound) {
+      ackedRound = round;
+      ackedSentNanos = sentNanos;
     }
   }
 
-  long answeredRound() {
-    return answeredRound;
+  long ackedRound() {
+    return ackedRound;
   }
 
-  long answeredSentNanos() {
-    return answeredSentNanos;
+  long ackedSentNanos() {
+    return ackedSentNanos;
   }
 
-  void holdsEpoch(long epoch) {
+  void recordTimingEpoch(long epoch) {
     timingEpoch = Math.max(timingEpoch, epoch);
   }
 
@@ -85,7 +85,7 @@ final class Peer {
     return !progress.wasSentCommit(awaitedIndex);
   }
 
-  void appendMoved(long nowNanos) {
+  void resetStallTimer(long nowNanos) {
     appendNanos = nowNanos;
   }
 

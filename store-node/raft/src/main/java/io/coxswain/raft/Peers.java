@@ -21,18 +21,18 @@ final class Peers {
   }
 
   /// Adds and removes peers to match the current membership, and returns the removed ones.
-  List<Peer> align() {
+  List<Peer> syncWithMembership() {
     ConfState conf = core.conf();
-    List<Peer> gone = new ArrayList<>();
+    List<Peer> removed = new ArrayList<>();
     for (Peer peer : byId.values()) {
       if (!conf.contains(peer.id)) {
-        gone.add(peer);
+        removed.add(peer);
       }
     }
-    gone.forEach(peer -> byId.remove(peer.id));
+    removed.forEach(peer -> byId.remove(peer.id));
     conf.voters().forEach(this::addIfNew);
     conf.learners().forEach(this::addIfNew);
-    return gone;
+    return removed;
   }
 
   private void addIfNew(long id) {
@@ -66,23 +66,23 @@ final class Peers {
 
   /// The highest index that a quorum has on disk. The leader counts with its own persisted index.
   long quorumMatch() {
-    long own = core.log.persist().persistedIndex();
+    long own = core.log.persistQueue().persistedIndex();
     return Quorum.reachedBy(
         core.conf().voters(), id -> id == core.id() ? own : voter(id).progress.match());
   }
 
   /// The newest heartbeat round that a quorum has acknowledged. The leader counts as having
-  /// acknowledged `own`.
-  long quorumRound(long own) {
+  /// acknowledged `latestRound`.
+  long quorumRound(long latestRound) {
     return Quorum.reachedBy(
-        core.conf().voters(), id -> id == core.id() ? own : voter(id).answeredRound());
+        core.conf().voters(), id -> id == core.id() ? latestRound : voter(id).ackedRound());
   }
 
   /// The voters that have answered `round` or a later one.
-  List<Peer> votersAt(long round) {
+  List<Peer> votersThatAcked(long round) {
     List<Peer> voters = new ArrayList<>();
     for (Peer peer : byId.values()) {
-      if (peer.answeredRound() >= round && core.conf().isVoter(peer.id)) {
+      if (peer.ackedRound() >= round && core.conf().isVoter(peer.id)) {
         voters.add(peer);
       }
     }
@@ -104,24 +104,24 @@ final class Peers {
   /// Age of the newest heartbeat that a quorum has answered.
   long quorumContactGapNanos() {
     return -Quorum.reachedBy(
-        core.conf().voters(),
-        id -> id == core.id() ? 0 : voter(id).answeredSentNanos() - core.now());
+        core.conf().voters(), id -> id == core.id() ? 0 : voter(id).ackedSentNanos() - core.now());
   }
 
   /// Whether every voter heard from within `windowNanos` has adopted `epoch`.
-  boolean reachableVotersHold(long epoch, long windowNanos) {
+  boolean activeVotersHaveEpoch(long epoch, long windowNanos) {
     return byId.values().stream()
         .filter(peer -> core.conf().isVoter(peer.id))
-        .filter(peer -> peer.isHeard(core.now(), windowNanos))
+        .filter(peer -> peer.isRecentlyActive(core.now(), windowNanos))
         .allMatch(peer -> peer.timingEpoch() >= epoch);
   }
 
   /// The other voters in the order in which they should campaign: by longest log, followed by those
   /// that are ranked last, and then by unresponsive ones.
-  List<Long> succession(long windowNanos) {
-    List<Peer> voters = votersAt(0);
+  List<Long> successionOrder(long windowNanos) {
+    List<Peer> voters = votersThatAcked(0);
     voters.sort(
-        Comparator.comparingInt((Peer peer) -> peer.isHeard(core.now(), windowNanos) ? 0 : 1)
+        Comparator.comparingInt(
+                (Peer peer) -> peer.isRecentlyActive(core.now(), windowNanos) ? 0 : 1)
             .thenComparing(peer -> core.isRankedLast(peer.id))
             .thenComparingLong(peer -> -peer.progress.match()));
     List<Long> ids = new ArrayList<>(voters.size());

@@ -26,12 +26,12 @@ final class PersistQueue {
     }
   }
 
-  private final ArrayDeque<Batch> underWay = new ArrayDeque<>();
+  private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
   private long persistedIndex;
   private long durableTerm;
   private long durableVote;
 
-  /// The batch that [#awaitsCommit()] waits for, or 0.
+  /// The batch that [#isCommitSyncPending()] waits for, or 0.
   private long commitSequence;
 
   PersistQueue(long persistedIndex, HardState hardState) {
@@ -46,11 +46,11 @@ final class PersistQueue {
   }
 
   /// Whether a crash now would bring this member back in `term` or later.
-  boolean termDurable(long term) {
+  boolean isTermDurable(long term) {
     return durableTerm >= term;
   }
 
-  boolean voteDurable(long term, long vote) {
+  boolean isVoteDurable(long term, long vote) {
     return durableTerm == term && durableVote == vote;
   }
 
@@ -61,7 +61,7 @@ final class PersistQueue {
 
   /// Whether the fsync from [#syncCommit()] is outstanding. Until it completes, no entry is applied
   /// and no message is sent.
-  boolean awaitsCommit() {
+  boolean isCommitSyncPending() {
     return commitSequence != 0;
   }
 
@@ -70,8 +70,8 @@ final class PersistQueue {
   }
 
   /// Records a submitted batch that persists the log up to `lastIndex`, with `term` and `vote`.
-  void handedOut(long sequence, long lastIndex, long term, long vote) {
-    underWay.addLast(new Batch(sequence, lastIndex, term, vote));
+  void recordSubmitted(long sequence, long lastIndex, long term, long vote) {
+    inFlight.addLast(new Batch(sequence, lastIndex, term, vote));
     if (mustSyncNextBatch()) {
       commitSequence = sequence;
     }
@@ -82,28 +82,28 @@ final class PersistQueue {
     if (sequence >= commitSequence) {
       commitSequence = 0;
     }
-    for (Batch oldest = underWay.peekFirst();
+    for (Batch oldest = inFlight.peekFirst();
         oldest != null && oldest.sequence <= sequence;
-        oldest = underWay.peekFirst()) {
+        oldest = inFlight.peekFirst()) {
       persistedIndex = Math.max(persistedIndex, oldest.lastIndex);
       durableTerm = oldest.term;
       durableVote = oldest.vote;
-      underWay.removeFirst();
+      inFlight.removeFirst();
     }
   }
 
   /// Records that the log was truncated after `index`. Earlier writes beyond that index do not
   /// count as persisted.
-  void cutAfter(long index) {
+  void truncateAfter(long index) {
     persistedIndex = Math.min(persistedIndex, index);
-    for (Batch batch : underWay) {
+    for (Batch batch : inFlight) {
       batch.lastIndex = Math.min(batch.lastIndex, index);
     }
   }
 
   /// Records that a durable snapshot has replaced the log up to `index`.
   void restoredAt(long index) {
-    cutAfter(index);
+    truncateAfter(index);
     persistedIndex = index;
   }
 }

@@ -59,7 +59,7 @@ final class ProposalGate {
     uncommittedBytes -= bytes;
   }
 
-  Optional<Reason> refusal(List<Payload> payloads) {
+  Optional<Reason> refusalReason(List<Payload> payloads) {
     if (payloads.size() > 1 && payloads.stream().anyMatch(ProposalGate::isChange)) {
       return Optional.of(Reason.MIXED_BATCH);
     }

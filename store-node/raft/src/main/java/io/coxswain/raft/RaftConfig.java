@@ -45,13 +45,13 @@ public record RaftConfig(
 
   /// Bounds that suit requests of up to 1.5 MiB, and one learner as in etcd.
   public static RaftConfig of(long id) {
-    return within(id, 128L << 20, 1);
+    return forMemoryBudget(id, 128L << 20, 1);
   }
 
   /// Derives the limits from a memory budget of `bytes`. Half is for the log's tail, and a quarter
   /// for entries being applied. An eighth is for the entries in flight to each follower, most of
   /// which are also in the tail. Appends are up to 1 MiB, as in etcd, if that fits.
-  public static RaftConfig within(long id, long bytes, int learnersMax) {
+  public static RaftConfig forMemoryBudget(long id, long bytes, int learnersMax) {
     long inflightBytes = Math.max(1, bytes / 8);
     return new RaftConfig(
         id,

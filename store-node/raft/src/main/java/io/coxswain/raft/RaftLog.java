@@ -42,7 +42,7 @@ final class RaftLog {
     evict();
   }
 
-  PersistQueue persist() {
+  PersistQueue persistQueue() {
     return persist;
   }
 
@@ -97,7 +97,7 @@ final class RaftLog {
 
   /// The highest index, up to `index`, at which this log may match a log that has `term` at
   /// `index`.
-  long agreementBefore(long index, long term) {
+  long findConflictByTerm(long index, long term) {
     long from = Math.min(index, lastIndex());
     return from <= baseIndex() ? from : entries.lastWithTermAtMost(from, term);
   }
@@ -111,30 +111,30 @@ final class RaftLog {
 
   /// Appends the leader's entries on a follower, and truncates conflicting ones. The caller has
   /// checked that the logs match before them, and that all are above the commit index.
-  void take(List<Entry> received) {
+  void appendFromLeader(List<Entry> received) {
     for (Entry entry : received) {
       long known = entries.termAt(entry.index());
       if (known == entry.term()) {
         continue;
       }
       if (known >= 0) {
-        cutAfter(entry.index() - 1);
+        truncateAfter(entry.index() - 1);
       }
       entries.add(entry);
     }
   }
 
   /// Returns as many entries from `from` as fit in `bytesMax`, but at least one. If the first was
-  /// evicted, it requests a disk read and returns none. A retry after [#readBack] succeeds.
+  /// evicted, it requests a disk read and returns none. A retry after [#onEntriesRead] succeeds.
   List<Entry> slice(long from, long bytesMax) {
     return slice(from, lastIndex(), bytesMax);
   }
 
   private List<Entry> slice(long from, long to, long bytesMax) {
-    if (from > to || entries.holds(from)) {
+    if (from > to || entries.isInMemory(from)) {
       return entries.slice(from, to, bytesMax);
     }
-    return reads.takeOrAsk(from, to, bytesMax);
+    return reads.getOrRequest(from, to, bytesMax);
   }
 
   EvictedReads reads() {
@@ -144,12 +144,12 @@ final class RaftLog {
   /// Receives entries read from disk, starting at `from`. Entries that were overwritten meanwhile
   /// are dropped, and requested again later. An empty result for an applied entry means that the
   /// WAL was truncated past it.
-  void readBack(long from, List<Entry> read) {
+  void onEntriesRead(long from, List<Entry> read) {
     int current = 0;
     while (current < read.size() && matches(from + current, read.get(current).term())) {
       current++;
     }
-    reads.answered(from, read.subList(0, current));
+    reads.complete(from, read.subList(0, current));
     if (read.isEmpty()) {
       compactThrough(from);
     }
@@ -197,9 +197,9 @@ final class RaftLog {
   /// Whether entries are ready to apply. An entry must be on this member's disk first.
   boolean hasCommitted(long unappliedBytesMax) {
     return handedOut < appliable()
-        && !persist.awaitsCommit()
+        && !persist.isCommitSyncPending()
         && unappliedBytes < unappliedBytesMax
-        && !reads.isUnderWay(handedOut + 1);
+        && !reads.isInFlight(handedOut + 1);
   }
 
   /// Returns the next entries to apply, each only once. It stops at the byte limit or at an evicted
@@ -232,8 +232,8 @@ final class RaftLog {
   }
 
   /// Resets the log after installing a snapshot at `(index, term)`.
-  void restart(long index, long term) {
-    entries.restart(index, term);
+  void restore(long index, long term) {
+    entries.reset(index, term);
     persist.restoredAt(index);
     commit = index;
     handedOut = index;
@@ -257,9 +257,9 @@ final class RaftLog {
     return Math.min(commit, persist.persistedIndex());
   }
 
-  private void cutAfter(long index) {
+  private void truncateAfter(long index) {
     entries.truncateAfter(index);
-    persist.cutAfter(index);
+    persist.truncateAfter(index);
     unwritten = Math.min(unwritten, index + 1);
   }
 

@@ -50,7 +50,7 @@ public final class RaftNode {
         || core.log.hasUnwritten()
         || !hardStateNow().equals(hardState)
         || canApply()
-        || core.log.reads().wantsMore()
+        || core.log.reads().hasRequests()
         || !roleNow().equals(announced);
   }
 
@@ -61,7 +61,7 @@ public final class RaftNode {
     boolean hardStateChanged = !newest.equals(hardState);
     boolean mustSync =
         core.log.hasUnwritten()
-            || core.log.persist().mustSyncNextBatch()
+            || core.log.persistQueue().mustSyncNextBatch()
             || newest.term() != hardState.term()
             || newest.vote() != hardState.vote();
     boolean mustWrite = core.log.hasUnwritten() || hardStateChanged;
@@ -71,7 +71,7 @@ public final class RaftNode {
     announced = role;
     List<Entry> committed =
         core.isInstalling() ? List.of() : core.log.takeCommitted(unappliedBytesMax);
-    if (core.log.persist().awaitsCommit()) {
+    if (core.log.persistQueue().isCommitSyncPending()) {
       core.outbox.deferAll();
     }
     sequence++;
@@ -85,7 +85,9 @@ public final class RaftNode {
             core.log.reads().endTurn(),
             roleChanged ? Optional.of(role) : Optional.empty());
     if (mustWrite) {
-      core.log.persist().handedOut(sequence, core.log.lastIndex(), newest.term(), newest.vote());
+      core.log
+          .persistQueue()
+          .recordSubmitted(sequence, core.log.lastIndex(), newest.term(), newest.vote());
     }
     return ready;
   }

@@ -60,7 +60,7 @@ public record RaftStatus(
   /// Empty unless this member is the leader.
   ///
   /// @param except a member to exclude, or [MemberId#NONE]
-  public Optional<Long> furthestVoter(long except) {
+  public Optional<Long> bestTransferee(long except) {
     return progress.entrySet().stream()
         .filter(peer -> peer.getKey() != except)
         .filter(peer -> !peer.getValue().learner() && peer.getValue().recentlyActive())

@@ -17,7 +17,7 @@ final class ReadQuorum {
   private long deadlineNanos = Deadline.NEVER;
 
   /// Records that `voters` and the leader have confirmed `round` for some reads.
-  void confirmed(long round, List<Peer> voters, long sentNanos, long nowNanos) {
+  void onConfirmed(long round, List<Peer> voters, long sentNanos, long nowNanos) {
     fastest = nowNanos - sentNanos < WAIT_NANOS ? voters : List.of();
     confirmedNanos = nowNanos;
     if (round >= askedRound) {
@@ -25,12 +25,12 @@ final class ReadQuorum {
     }
   }
 
-  boolean isKnown(long nowNanos) {
+  boolean hasFastVoters(long nowNanos) {
     return !fastest.isEmpty() && nowNanos - confirmedNanos < WAIT_NANOS;
   }
 
   /// Returns the followers to ask in `round`, and starts to wait for them.
-  List<Peer> ask(long round, long nowNanos) {
+  List<Peer> beginRound(long round, long nowNanos) {
     askedRound = round;
     deadlineNanos = Deadline.earlier(deadlineNanos, nowNanos + WAIT_NANOS);
     return fastest;
@@ -41,12 +41,12 @@ final class ReadQuorum {
     return deadlineNanos;
   }
 
-  void askedEverybody() {
-    forget();
+  void onBroadcast() {
+    clear();
     deadlineNanos = Deadline.NEVER;
   }
 
-  void forget() {
+  void clear() {
     fastest = List.of();
   }
 }

@@ -27,7 +27,7 @@ final class ReadRounds {
   private final Core core;
   private final Peers peers;
   private List<Read> waiting = new ArrayList<>();
-  private final ArrayDeque<Round> underWay = new ArrayDeque<>();
+  private final ArrayDeque<Round> inFlight = new ArrayDeque<>();
   private int reads;
 
   ReadRounds(Core core, Peers peers) {
@@ -45,24 +45,24 @@ final class ReadRounds {
   }
 
   /// Whether a heartbeat round should begin for the reads that wait.
-  boolean wantsRound() {
-    return !waiting.isEmpty() && (underWay.isEmpty() || Deadline.due(core.now(), deadlineNanos()));
+  boolean isRoundDue() {
+    return !waiting.isEmpty() && (inFlight.isEmpty() || Deadline.due(core.now(), deadlineNanos()));
   }
 
   /// When to start a round for the pending reads, even if earlier rounds are unconfirmed.
   long deadlineNanos() {
-    if (waiting.isEmpty() || underWay.isEmpty()) {
+    if (waiting.isEmpty() || inFlight.isEmpty()) {
       return Deadline.NEVER;
     }
-    long newest = underWay.getLast().beganNanos();
-    long unanswered = newest - underWay.getFirst().beganNanos();
+    long newest = inFlight.getLast().beganNanos();
+    long unanswered = newest - inFlight.getFirst().beganNanos();
     return newest + Math.max(SPACING_NANOS_MIN, unanswered / ROUNDS_PER_ROUND_TRIP);
   }
 
   /// Assigns all pending reads to a new heartbeat round.
   void begin(long round) {
     if (!waiting.isEmpty()) {
-      underWay.addLast(new Round(round, core.log.commit(), core.now(), waiting));
+      inFlight.addLast(new Round(round, core.log.commit(), core.now(), waiting));
       waiting = new ArrayList<>();
     }
   }
@@ -71,17 +71,17 @@ final class ReadRounds {
   /// whether there were any.
   boolean confirm(long round) {
     int before = reads;
-    while (!underWay.isEmpty() && underWay.getFirst().number() <= round) {
-      Round confirmed = underWay.removeFirst();
+    while (!inFlight.isEmpty() && inFlight.getFirst().number() <= round) {
+      Round confirmed = inFlight.removeFirst();
       reads -= confirmed.reads().size();
-      confirmed.reads().forEach(read -> answer(read, confirmed.index()));
+      confirmed.reads().forEach(read -> complete(read, confirmed.index()));
     }
     return reads < before;
   }
 
-  private void answer(Read read, long index) {
+  private void complete(Read read, long index) {
     if (read.from() == core.id()) {
-      core.outbox.read(read.requestId(), index);
+      core.outbox.completeRead(read.requestId(), index);
     } else {
       reply(read.from(), read.requestId(), index);
     }
@@ -89,7 +89,7 @@ final class ReadRounds {
 
   /// Answers a follower, which can serve the read only once it knows `index` to be committed.
   void reply(long to, long requestId, long index) {
-    core.outbox.now(new Message.ReadReply(core.id(), to, core.term(), requestId, index));
+    core.outbox.sendNow(new Message.ReadReply(core.id(), to, core.term(), requestId, index));
     Peer peer = peers.get(to);
     if (peer != null) {
       peer.awaitCommit(index);
@@ -99,7 +99,7 @@ final class ReadRounds {
   /// Drops this member's own reads when it loses leadership. Followers drop theirs when they notice
   /// the change.
   void dropAll() {
-    underWay.forEach(round -> drop(round.reads()));
+    inFlight.forEach(round -> drop(round.reads()));
     drop(waiting);
   }
 

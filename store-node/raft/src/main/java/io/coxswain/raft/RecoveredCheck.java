@@ -10,23 +10,23 @@ final class RecoveredCheck {
     long term = log.termAt(index);
     while (index < log.lastIndex()) {
       index++;
-      demand(
+      require(
           log.termAt(index) >= term,
           "the terms in the Raft log decrease at index " + index,
           recovered);
       term = log.termAt(index);
     }
     HardState hardState = recovered.hardState();
-    demand(hardState.term() >= term, "the log has entries of a later term", recovered);
-    demand(hardState.commit() <= index, "the log ends before its commit index", recovered);
-    demand(recovered.appliedIndex() <= index, "the state is ahead of its log", recovered);
-    demand(
+    require(hardState.term() >= term, "the log has entries of a later term", recovered);
+    require(hardState.commit() <= index, "the log ends before its commit index", recovered);
+    require(recovered.appliedIndex() <= index, "the state is ahead of its log", recovered);
+    require(
         recovered.appliedIndex() >= log.baseIndex(),
         "entries that were never applied are missing from the log",
         recovered);
   }
 
-  private static void demand(boolean holds, String violated, Recovered recovered) {
+  private static void require(boolean holds, String violated, Recovered recovered) {
     if (!holds) {
       throw new InvariantViolation(
           "On disk, " + violated,

@@ -22,7 +22,7 @@ final class Replication {
       requestSnapshot(peer, windowNanos);
       return;
     }
-    while (progress.maySend() && lacksEntries(progress)) {
+    while (progress.maySend() && needsAppend(progress)) {
       List<Entry> entries = core.log.slice(progress.next(), core.config.appendBytesMax());
       if (entries.isEmpty() && progress.state() == ProgressState.REPLICATE) {
         break; // The entries are being read back from disk.
@@ -30,14 +30,14 @@ final class Replication {
       sendAppend(peer, entries, false);
     }
     boolean canWait = commitDelay.isWaiting() && !peer.awaitsCommit();
-    if (progress.owesCommit(core.log.commit()) && !canWait) {
+    if (progress.needsCommitUpdate(core.log.commit()) && !canWait) {
       sendAppend(peer, List.of(), true);
     }
   }
 
   /// Whether to send an append. A probe is needed even without new entries, to find where the logs
   /// match.
-  private boolean lacksEntries(Progress progress) {
+  private boolean needsAppend(Progress progress) {
     return progress.state() == ProgressState.PROBE || progress.next() <= core.log.lastIndex();
   }
 
@@ -46,11 +46,11 @@ final class Replication {
   /// interval.
   private void requestSnapshot(Peer peer, long windowNanos) {
     boolean due = peer.progress.state() == ProgressState.REPLICATE || peer.progress.maySend();
-    if (!due || !peer.isHeard(core.now(), windowNanos)) {
+    if (!due || !peer.isRecentlyActive(core.now(), windowNanos)) {
       return;
     }
     long minimumIndex = core.log.baseIndex();
-    peer.progress.awaitSnapshot(minimumIndex);
+    peer.progress.becomeSnapshot(minimumIndex);
     core.outbox.sendSnapshot(peer.id, core.term(), minimumIndex);
   }
 
@@ -58,7 +58,7 @@ final class Replication {
     Progress progress = peer.progress;
     long prevIndex = progress.next() - 1;
     long commit = core.log.commit();
-    core.outbox.now(
+    core.outbox.sendNow(
         new Message.Append(
             core.id(),
             peer.id,
@@ -68,12 +68,12 @@ final class Replication {
             entries,
             commit,
             commitOnly));
-    progress.sent(entries.size(), Entry.sizeBytesOf(entries), commit);
+    progress.onSent(entries.size(), Entry.sizeBytesOf(entries), commit);
   }
 
   /// Sends an empty append to a live peer whose acknowledgements have stalled, in case an append
   /// was lost. It is cheap, and the response shows where the logs match.
-  void lookIntoStall(Peer peer, long heartbeatNanos) {
+  void probeIfStalled(Peer peer, long heartbeatNanos) {
     Progress progress = peer.progress;
     boolean behind =
         progress.state() == ProgressState.PROBE || progress.match() < core.log.lastIndex();
@@ -81,7 +81,7 @@ final class Replication {
     if (!behind || !stalled || progress.state() == ProgressState.SNAPSHOT) {
       return;
     }
-    peer.appendMoved(core.now());
+    peer.resetStallTimer(core.now());
     if (progress.next() > core.log.baseIndex()) {
       sendAppend(peer, List.of(), false);
     } else {
@@ -90,20 +90,20 @@ final class Replication {
   }
 
   /// Handles an append response. Returns whether the peer's match index advanced.
-  boolean take(Peer peer, Message.AppendReply reply) {
-    peer.appendMoved(core.now());
+  boolean handleReply(Peer peer, Message.AppendReply reply) {
+    peer.resetStallTimer(core.now());
     Progress progress = peer.progress;
     if (reply.index() > core.log.lastIndex() || reply.index() < 0) {
-      core.ignore();
+      core.countIgnored();
       return false;
     }
     if (!reply.rejected()) {
-      return progress.accepted(reply.index(), core.log.firstIndex());
+      return progress.onAccepted(reply.index(), core.log.firstIndex());
     }
     // The follower's hint skips its entries with a term above the leader's. Likewise, skip the
     // leader's entries with a term above the hint's.
     long hint = Math.clamp(reply.hintIndex(), 0, core.log.lastIndex());
-    progress.rejected(reply.index(), core.log.agreementBefore(hint, reply.hintTerm()));
+    progress.onRejected(reply.index(), core.log.findConflictByTerm(hint, reply.hintTerm()));
     return false;
   }
 }

@@ -28,46 +28,46 @@ sealed interface Role permits Follower, Candidacy, Leader {
 
   /// Whether a leader is considered alive. If so, this member grants no votes for a later term,
   /// except in a leader transfer (leader stickiness; thesis 6.2, 4.2.3).
-  boolean hearsLeader();
+  boolean hasLiveLeader();
 
   /// Defers a pre-vote that arrived while the leader is considered alive, in case the leader is
   /// down.
-  default void holdPreVote(Message.PreVote request) {}
+  default void deferPreVote(Message.PreVote request) {}
 
   /// Called after this member has granted a pre-vote, so another member is about to campaign.
-  default void grantedPreVote(Message.PreVote request) {}
+  default void onPreVoteGranted(Message.PreVote request) {}
 
   /// Called after this member has voted for a candidate whose timeout is `retryNanos`.
-  default void granted(long retryNanos) {}
+  default void onVoteGranted(long retryNanos) {}
 
   /// Called when a batch has been persisted.
-  default void persisted() {}
+  default void onPersisted() {}
 
   /// Called when evicted entries have been read back. They are available only in this turn.
-  default void entriesRead() {}
+  default void onEntriesRead() {}
 
   /// Called when the commit index advances, with the size of the newly committed entries.
-  default void committed(long bytes) {}
+  default void onCommitted(long bytes) {}
 
   /// Called when a membership change takes effect.
-  default void membershipChanged() {}
+  default void onMembershipChanged() {}
 
   /// Called when a timing change takes effect.
-  default void timingChanged() {}
+  default void onTimingChanged() {}
 
   /// Handles a snapshot from the leader of an earlier term. It holds only committed state, so it is
   /// valid. If it were rejected, a transfer that outlasts each leader could never succeed.
-  default void lateSnapshot(Message.InstallSnapshot offer) {}
+  default void onSnapshotFromOldTerm(Message.InstallSnapshot offer) {}
 
   /// Called when a snapshot at `index` has replaced the log and the state.
-  default void installed(long index) {}
+  default void onSnapshotInstalled(long index) {}
 
   /// Handles a link event, or a request that only some roles support.
-  default void hear(Input.Hint hint) {}
+  default void onHint(Input.Hint hint) {}
 
   /// Brings this member's own campaign forward if there is no live leader. Called when a candidate
   /// with a staler log has asked for its vote.
-  default void hurry() {}
+  default void campaignSooner() {}
 
   /// Whether [#flush()] has something to send.
   default boolean wantsFlush() {

@@ -17,15 +17,15 @@ final class TermGate {
             && message.from() != MemberId.NONE
             && message.term() > 0;
     if (!plausible) {
-      core.ignore();
+      core.countIgnored();
       return;
     }
     if (!message.isBulk()) {
-      core.lives(message.from());
+      core.markAlive(message.from());
     }
     switch (message) {
-      case Message.PreVote request -> votes.answer(request);
-      case Message.Vote request -> votes.answer(request);
+      case Message.PreVote request -> votes.handle(request);
+      case Message.Vote request -> votes.handle(request);
       case Message.PreVoteReply reply when reply.granted() -> {
         // A granted pre-vote carries the proposed term, so it must not advance this member's term.
         if (reply.term() == core.term() + 1) {
@@ -50,26 +50,27 @@ final class TermGate {
   private void receiveInTerm(Message message) {
     if (message.term() < core.term()) {
       if (message instanceof Message.InstallSnapshot offer) {
-        core.role().lateSnapshot(offer);
+        core.role().onSnapshotFromOldTerm(offer);
       }
-      if (isLeaders(message)) {
-        tellNewerTerm(message);
+      if (isFromLeader(message)) {
+        replyWithNewerTerm(message);
       }
       return;
     }
     if (message.term() > core.term()) {
-      core.follow(message.term(), isLeaders(message) ? message.from() : MemberId.NONE);
+      core.becomeFollower(message.term(), isFromLeader(message) ? message.from() : MemberId.NONE);
     }
     core.role().receive(message);
   }
 
   /// Tells a stale leader about the newer term. Otherwise a member whose term advanced during a
   /// partition could never rejoin: its pre-votes are rejected, and it ignores the leader's appends.
-  private void tellNewerTerm(Message message) {
-    core.outbox.now(Message.AppendReply.rejected(core.id(), message.from(), core.term(), 0, 0, 0));
+  private void replyWithNewerTerm(Message message) {
+    core.outbox.sendNow(
+        Message.AppendReply.rejected(core.id(), message.from(), core.term(), 0, 0, 0));
   }
 
-  private static boolean isLeaders(Message message) {
+  private static boolean isFromLeader(Message message) {
     return message instanceof Message.Append
         || message instanceof Message.Heartbeat
         || message instanceof Message.InstallSnapshot;

@@ -11,7 +11,7 @@ final class TimingState {
   private long heardElectionNanos;
   private long heardTerm;
   private long heardEpoch;
-  private long widenedNanos;
+  private long localMinimumNanos;
   private long quorumWaitNanos;
 
   TimingState(TimingHistory history) {
@@ -27,7 +27,7 @@ final class TimingState {
   }
 
   /// Applies a committed timing change. Ignores it and returns false unless it has the next epoch.
-  boolean committed(Timing timing) {
+  boolean applyCommitted(Timing timing) {
     TimingHistory next = history.advance(timing);
     boolean changed = !next.equals(history);
     history = next;
@@ -41,7 +41,7 @@ final class TimingState {
 
   /// Records the timing in a heartbeat. A reordered heartbeat with an older epoch is ignored,
   /// because the leader may already have slowed down after this voter acknowledged the newer one.
-  void heard(long term, Timing timing) {
+  void onHeartbeat(long term, Timing timing) {
     if (term == heardTerm && timing.epoch() < heardEpoch) {
       return;
     }
@@ -50,11 +50,11 @@ final class TimingState {
     heardEpoch = timing.epoch();
   }
 
-  void widen(long electionNanos) {
-    widenedNanos = electionNanos;
+  void setLocalMinimum(long electionNanos) {
+    localMinimumNanos = electionNanos;
   }
 
-  void awaitQuorum(long nanos) {
+  void setQuorumWait(long nanos) {
     quorumWaitNanos = nanos;
   }
 
@@ -64,19 +64,19 @@ final class TimingState {
   }
 
   /// The newest epoch whose election timeout this member observes.
-  long epochHeld() {
+  long adoptedEpoch() {
     return Math.max(current().epoch(), heardEpoch);
   }
 
   /// How long this voter ignores vote requests after hearing from the leader (leader stickiness).
   /// It excludes the local minimum, which must not delay other members' elections.
-  long guardNanos() {
+  long stickinessNanos() {
     return Math.max(current().electionNanos(), heardElectionNanos);
   }
 
   /// How long this member waits before it campaigns, before jitter.
   long electionNanos() {
-    return Math.max(guardNanos(), widenedNanos);
+    return Math.max(stickinessNanos(), localMinimumNanos);
   }
 
   long jitterNanos() {

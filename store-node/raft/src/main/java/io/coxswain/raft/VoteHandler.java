@@ -11,55 +11,55 @@ final class VoteHandler {
   }
 
   /// Handles a pre-vote, which changes neither the term nor the vote (thesis 9.6).
-  void answer(Message.PreVote request) {
+  void handle(Message.PreVote request) {
     if (request.term() < core.term()) {
       replyPreVote(request, core.term(), false);
       return;
     }
-    if (request.term() > core.term() && core.role().hearsLeader()) {
-      core.role().holdPreVote(request);
+    if (request.term() > core.term() && core.role().hasLiveLeader()) {
+      core.role().deferPreVote(request);
       return;
     }
-    boolean free = request.term() > core.term() || voteIsFreeFor(request.from());
+    boolean free = request.term() > core.term() || canVoteFor(request.from());
     boolean upToDate = core.log.isUpToDate(request.lastTerm(), request.lastIndex());
     if (free && upToDate) {
       replyPreVote(request, request.term(), true);
-      core.role().grantedPreVote(request);
+      core.role().onPreVoteGranted(request);
     } else {
       replyPreVote(request, core.term(), false);
       if (!upToDate) {
-        core.role().hurry();
+        core.role().campaignSooner();
       }
     }
   }
 
-  void answer(Message.Vote request) {
+  void handle(Message.Vote request) {
     if (request.term() < core.term()) {
       replyVote(request, false);
       return;
     }
     if (request.term() > core.term()) {
-      if (core.role().hearsLeader() && !request.sanctioned()) {
+      if (core.role().hasLiveLeader() && !request.sanctioned()) {
         return;
       }
-      core.follow(request.term(), MemberId.NONE);
+      core.becomeFollower(request.term(), MemberId.NONE);
     }
     boolean upToDate = core.log.isUpToDate(request.lastTerm(), request.lastIndex());
-    if (voteIsFreeFor(request.from()) && upToDate) {
+    if (canVoteFor(request.from()) && upToDate) {
       core.voteFor(request.from());
-      core.role().granted(request.retryNanos());
+      core.role().onVoteGranted(request.retryNanos());
       replyVote(request, true);
     } else {
       replyVote(request, false);
       if (!upToDate) {
-        core.role().hurry();
+        core.role().campaignSooner();
       }
     }
   }
 
   /// A member votes for at most one candidate per term, and for none once another member leads that
   /// term.
-  private boolean voteIsFreeFor(long candidate) {
+  private boolean canVoteFor(long candidate) {
     long leader = core.role().leader();
     return core.vote() == candidate
         ? leader == MemberId.NONE || leader == candidate
@@ -67,16 +67,16 @@ final class VoteHandler {
   }
 
   private void replyPreVote(Message.PreVote request, long term, boolean granted) {
-    core.outbox.now(new Message.PreVoteReply(core.id(), request.from(), term, granted));
+    core.outbox.sendNow(new Message.PreVoteReply(core.id(), request.from(), term, granted));
   }
 
   private void replyVote(Message.Vote request, boolean granted) {
     Message reply = new Message.VoteReply(core.id(), request.from(), core.term(), granted);
     if (granted) {
       // Persist the vote first, or a crash could let this member vote twice in one term.
-      core.outbox.afterPersist(reply);
+      core.outbox.sendAfterPersist(reply);
     } else {
-      core.outbox.now(reply);
+      core.outbox.sendNow(reply);
     }
   }
 }

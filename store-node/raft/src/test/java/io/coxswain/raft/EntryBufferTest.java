@@ -83,8 +83,8 @@ class EntryBufferTest {
     int one = buffer.sizeAt(5);
     buffer.evict(7, 2L * one);
     assertThat(buffer.heldBytes()).isEqualTo(2L * one);
-    assertThat(buffer.holds(6)).isFalse();
-    assertThat(buffer.holds(7)).isTrue();
+    assertThat(buffer.isInMemory(6)).isFalse();
+    assertThat(buffer.isInMemory(7)).isTrue();
     assertThat(buffer.termAt(5)).isEqualTo(2);
     assertThat(buffer.sizeAt(6)).isEqualTo(one);
     assertThat(buffer.slice(6, 8, Long.MAX_VALUE)).isEmpty();
@@ -95,7 +95,7 @@ class EntryBufferTest {
   void evictsNothingThatIsNotYetOnDisk() {
     EntryBuffer buffer = filled(0, 0, 1, 1, 1);
     buffer.evict(1, 0);
-    assertThat(List.of(buffer.holds(1), buffer.holds(2), buffer.holds(3)))
+    assertThat(List.of(buffer.isInMemory(1), buffer.isInMemory(2), buffer.isInMemory(3)))
         .containsExactly(false, true, true);
     assertThat(buffer.heldBytes()).isEqualTo(2L * buffer.sizeAt(2));
   }
@@ -121,7 +121,7 @@ class EntryBufferTest {
     buffer.truncateAfter(2);
     assertThat(buffer.heldBytes()).isZero();
     buffer.add(entry(2, 3));
-    assertThat(buffer.holds(3)).isTrue();
+    assertThat(buffer.isInMemory(3)).isTrue();
     buffer.dropThrough(2);
     assertThat(buffer.heldBytes()).isEqualTo(buffer.sizeAt(3));
     buffer.dropThrough(3);
@@ -143,7 +143,7 @@ class EntryBufferTest {
   @Test
   void startsAnewAfterASnapshot() {
     EntryBuffer buffer = filled(0, 0, 1, 1);
-    buffer.restart(9, 4);
+    buffer.reset(9, 4);
     assertThat(List.of(buffer.firstIndex(), buffer.lastIndex(), buffer.termAt(9)))
         .containsExactly(10L, 9L, 4L);
   }

@@ -9,29 +9,29 @@ class PersistQueueTest {
 
   @Test
   void reportsWhatIsOnDisk() {
-    queue.handedOut(1, 12, 3, 1);
-    queue.handedOut(2, 15, 4, 0);
+    queue.recordSubmitted(1, 12, 3, 1);
+    queue.recordSubmitted(2, 15, 4, 0);
     assertThat(queue.persistedIndex()).isEqualTo(10);
 
     queue.completed(1);
     assertThat(queue.persistedIndex()).isEqualTo(12);
-    assertThat(queue.termDurable(4)).isFalse();
+    assertThat(queue.isTermDurable(4)).isFalse();
 
     queue.completed(2);
     assertThat(queue.persistedIndex()).isEqualTo(15);
-    assertThat(queue.termDurable(4)).isTrue();
-    assertThat(queue.voteDurable(3, 1)).isFalse();
+    assertThat(queue.isTermDurable(4)).isTrue();
+    assertThat(queue.isVoteDurable(3, 1)).isFalse();
   }
 
   /// 11..12 are written, overwritten from 11 on, and written back: the first write's end proves nothing
   /// about 11 and 12, although it wrote the very same entries.
   @Test
   void anOverwrittenBatchVouchesOnlyForWhatIsLeftOfIt() {
-    queue.handedOut(1, 12, 3, 1);
-    queue.cutAfter(10);
-    queue.handedOut(2, 11, 4, 2);
-    queue.cutAfter(10);
-    queue.handedOut(3, 12, 5, 2);
+    queue.recordSubmitted(1, 12, 3, 1);
+    queue.truncateAfter(10);
+    queue.recordSubmitted(2, 11, 4, 2);
+    queue.truncateAfter(10);
+    queue.recordSubmitted(3, 12, 5, 2);
 
     queue.completed(1);
     assertThat(queue.persistedIndex()).isEqualTo(10);
@@ -43,7 +43,7 @@ class PersistQueueTest {
 
   @Test
   void aSnapshotCountsAsOnDisk() {
-    queue.handedOut(1, 30, 3, 1);
+    queue.recordSubmitted(1, 30, 3, 1);
     queue.restoredAt(20);
     assertThat(queue.persistedIndex()).isEqualTo(20);
     queue.completed(1);

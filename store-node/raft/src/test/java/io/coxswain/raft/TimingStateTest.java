@@ -14,18 +14,18 @@ class TimingStateTest {
   /// a heartbeat of epoch 3 that had been overtaken made the voter impatient again.
   @Test
   void aHeartbeatThatWasOvertakenDoesNotBringAnOlderTimingBack() {
-    timing.heard(7, SLOW);
-    timing.heard(7, QUICK);
+    timing.onHeartbeat(7, SLOW);
+    timing.onHeartbeat(7, QUICK);
 
-    assertThat(timing.guardNanos()).isEqualTo(SLOW.electionNanos());
-    assertThat(timing.epochHeld()).isEqualTo(SLOW.epoch());
+    assertThat(timing.stickinessNanos()).isEqualTo(SLOW.electionNanos());
+    assertThat(timing.adoptedEpoch()).isEqualTo(SLOW.epoch());
   }
 
   @Test
   void theNextLeaderMayKnowLess() {
-    timing.heard(7, SLOW);
-    timing.heard(8, QUICK);
+    timing.onHeartbeat(7, SLOW);
+    timing.onHeartbeat(8, QUICK);
 
-    assertThat(timing.guardNanos()).isEqualTo(QUICK.electionNanos());
+    assertThat(timing.stickinessNanos()).isEqualTo(QUICK.electionNanos());
   }
 }

@@ -21,14 +21,14 @@ public enum Binding {
   /// The user configured fixed timeouts.
   FIXED("Fixed");
 
-  private final String word;
+  private final String label;
 
-  Binding(String word) {
-    this.word = word;
+  Binding(String label) {
+    this.label = label;
   }
 
   /// The name used in the status and in metrics.
-  public String word() {
-    return word;
+  public String label() {
+    return label;
   }
 }

@@ -29,7 +29,7 @@ record ExpectedStall(Stall stall, double perHour) {
 
   /// Selects the stalls that belong to an ongoing series. Much shorter stalls are not part of a
   /// long stall's series, so ordinary noise does not keep that series alive.
-  static List<ExpectedStall> among(List<Stall> stalls) {
+  static List<ExpectedStall> selectRecurring(List<Stall> stalls) {
     List<Stall> newestFirst =
         stalls.stream()
             .filter(stall -> stall.kind() != Stall.Kind.LEADER_CHANGE)
@@ -43,7 +43,7 @@ record ExpectedStall(Stall stall, double perHour) {
           ages.add(other.ageMillis());
         }
       }
-      if (ages.size() >= REPEATS_MIN && goesOn(ages)) {
+      if (ages.size() >= REPEATS_MIN && isOngoing(ages)) {
         long span = Math.max(ages.getLast(), SPAN_MILLIS_MIN);
         expected.add(new ExpectedStall(stall, HOUR_MILLIS / span));
       }
@@ -58,7 +58,7 @@ record ExpectedStall(Stall stall, double perHour) {
 
   /// Whether the series is ongoing, given the ages of its stalls, newest first. It uses the median
   /// interval, so that a long gap between two bursts has no effect.
-  private static boolean goesOn(List<Long> ages) {
+  private static boolean isOngoing(List<Long> ages) {
     if (ages.getFirst() < QUIET_MILLIS_MIN) {
       return true;
     }

@@ -43,7 +43,7 @@ public record Measurements(
   }
 
   /// Returns a copy with every round-trip time multiplied by `factor`.
-  Measurements fartherBy(double factor) {
+  Measurements withRoundTripsScaledBy(double factor) {
     List<LinkMeasurement> longer =
         links.stream()
             .map(link ->
@@ -53,7 +53,7 @@ public record Measurements(
   }
 
   /// Whether the leader has measured its link to every other voter, and each of them has reported. Timeouts are lowered only then.
-  public boolean complete() {
+  public boolean isComplete() {
     return leader.isPresent()
         && voters.stream()
             .filter(voter -> !voter.equals(leader.get()))

@@ -22,7 +22,7 @@ final class Outliers {
   private static final double RETURN_MARGIN = 0.7;
 
   /// Bounds the search. A cluster of nine voters keeps its quorum without four.
-  private static final int LEFT_OUT_MAX = 4;
+  private static final int EXCLUDED_MAX = 4;
 
   private Outliers() {}
 
@@ -33,13 +33,14 @@ final class Outliers {
   static Set<String> of(Measurements all, TempoBounds bounds, Set<String> before) {
     Set<String> farBefore = new HashSet<>(before);
     farBefore.removeAll(all.spare());
-    Set<String> leftOut = new HashSet<>(all.spare());
-    leftOut.addAll(far(all.without(all.spare()), all.voters().size(), bounds, farBefore));
-    return Set.copyOf(leftOut);
+    Set<String> excluded = new HashSet<>(all.spare());
+    excluded.addAll(
+        distantVoters(all.without(all.spare()), all.voters().size(), bounds, farBefore));
+    return Set.copyOf(excluded);
   }
 
   /// @param voters the number of all voters, which decides the quorum
-  private static Set<String> far(
+  private static Set<String> distantVoters(
       Measurements measured, int voters, TempoBounds bounds, Set<String> before) {
     List<String> reached =
         measured.links().stream()
@@ -50,17 +51,18 @@ final class Outliers {
     int unreachable = voters - reached.size();
     int spare = (voters - 1) / 2 - unreachable;
     double margin = before.isEmpty() ? 1 : RETURN_MARGIN;
-    if (isNear(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
+    if (isCloseToBest(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
       return Set.of();
     }
-    List<Set<String>> choices = subsets(reached, Math.min(spare, LEFT_OUT_MAX));
+    List<Set<String>> choices = subsets(reached, Math.min(spare, EXCLUDED_MAX));
     double best =
         choices.stream()
-            .mapToDouble(out -> new TempoFormula(measured.without(out), bounds).distanceMillis())
+            .mapToDouble(
+                out -> new TempoFormula(measured.without(out), bounds).timeoutForRoundTripMillis())
             .min()
             .orElseThrow();
     return choices.stream()
-        .filter(out -> isNear(measured.without(out), bounds, margin * best))
+        .filter(out -> isCloseToBest(measured.without(out), bounds, margin * best))
         .min(
             Comparator.<Set<String>>comparingInt(Set::size)
                 .thenComparing(out -> !out.equals(before))
@@ -68,8 +70,8 @@ final class Outliers {
         .orElse(Set.of());
   }
 
-  private static boolean isNear(Measurements kept, TempoBounds bounds, double bestMillis) {
-    return new TempoFormula(kept, bounds).distanceMillis() <= FACTOR * bestMillis;
+  private static boolean isCloseToBest(Measurements kept, TempoBounds bounds, double bestMillis) {
+    return new TempoFormula(kept, bounds).timeoutForRoundTripMillis() <= FACTOR * bestMillis;
   }
 
   private static List<Set<String>> subsets(List<String> names, int sizeMax) {

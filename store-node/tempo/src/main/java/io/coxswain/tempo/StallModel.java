@@ -39,21 +39,21 @@ final class StallModel {
 
   private final List<ExpectedStall> expected;
   private final long heartbeatMillis;
-  private final double changeMillis;
+  private final double leaderChangeMillis;
   private final long penaltyMillis;
   private final boolean leases;
 
   StallModel(Measurements measured, long heartbeatMillis, Profile profile) {
-    this.expected = ExpectedStall.among(measured.stalls());
+    this.expected = ExpectedStall.selectRecurring(measured.stalls());
     this.heartbeatMillis = heartbeatMillis;
-    this.changeMillis = changeMillis(measured);
+    this.leaderChangeMillis = leaderChangeMillis(measured);
     this.penaltyMillis = profile.changePenaltyMillis();
     this.leases = measured.leases();
   }
 
   /// The median duration of recent leader changes. If the last hour had too few, an estimate fills
   /// in for the missing samples.
-  private static double changeMillis(Measurements measured) {
+  private static double leaderChangeMillis(Measurements measured) {
     double sync = Math.min(measured.syncMillis(), ESTIMATED_SYNC_MILLIS_MAX);
     double estimate = STEPS_PER_CHANGE * (measured.roundTripMillis() + sync);
     DoubleStream recent =
@@ -68,8 +68,8 @@ final class StallModel {
   }
 
   /// How long a leader change stops writes.
-  double changeMillis() {
-    return changeMillis;
+  double leaderChangeMillis() {
+    return leaderChangeMillis;
   }
 
   /// The recurring stalls of the selected kinds, the newest first.
@@ -87,7 +87,7 @@ final class StallModel {
             .filter(one -> one.stall().millis() > electionMillis)
             .mapToDouble(ExpectedStall::perHour)
             .sum();
-    return electionMillis + chargeMillis(changes);
+    return electionMillis + leaderChangeCostMillis(changes);
   }
 
   double costMillis(long electionMillis) {
@@ -109,16 +109,16 @@ final class StallModel {
         waiting += kind.endsWithElection() ? rate * Math.min(length, detection) : 0;
       }
     }
-    return waiting + changes * chargeMillis(changes);
+    return waiting + changes * leaderChangeCostMillis(changes);
   }
 
-  private double chargeMillis(double changesPerHour) {
-    return changeMillis + penaltyMillis + leaseChargeMillis(changesPerHour);
+  private double leaderChangeCostMillis(double changesPerHour) {
+    return leaderChangeMillis + penaltyMillis + leaseDelayCostMillis(changesPerHour);
   }
 
   /// The cost of delayed lease expiry per leader change. It is negligible while terms last many
   /// seconds, and reaches `LEASE_DELAY_MILLIS` when terms are too short for leases to expire.
-  private double leaseChargeMillis(double changesPerHour) {
+  private double leaseDelayCostMillis(double changesPerHour) {
     double lostShare = Math.min(1, changesPerHour * LEASE_DELAY_MILLIS / ExpectedStall.HOUR_MILLIS);
     return leases ? LEASE_DELAY_MILLIS * lostShare * lostShare : 0;
   }

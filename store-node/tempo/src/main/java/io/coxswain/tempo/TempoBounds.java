@@ -31,7 +31,7 @@ public record TempoBounds(long heartbeatMillisMin, long electionMillisMax, Profi
   }
 
   /// Clamps the given timeouts to these bounds.
-  Timing nearest(long heartbeatMillis, long electionMillis, long jitterMillis) {
+  Timing clamp(long heartbeatMillis, long electionMillis, long jitterMillis) {
     long heartbeat =
         Math.clamp(
             heartbeatMillis,
@@ -45,7 +45,7 @@ public record TempoBounds(long heartbeatMillisMin, long electionMillisMax, Profi
         Math.clamp(jitterMillis, Math.min(Timing.JITTER_MILLIS_MIN, election), election));
   }
 
-  boolean allow(Timing timing) {
+  boolean allows(Timing timing) {
     return timing.heartbeatMillis() >= heartbeatMillisMin
         && timing.electionMillis() <= electionMillisMax;
   }

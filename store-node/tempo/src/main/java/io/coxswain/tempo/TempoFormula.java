@@ -47,39 +47,41 @@ public final class TempoFormula {
   }
 
   /// The election timeout that the round-trip time alone requires, before rounding and clamping.
-  double distanceMillis() {
-    return Math.max((double) shortestMillis(), bounds.profile().roundTrips() * roundTrip);
+  double timeoutForRoundTripMillis() {
+    return Math.max((double) minTimeoutMillis(), bounds.profile().roundTrips() * roundTrip);
   }
 
-  private long shortestMillis() {
+  private long minTimeoutMillis() {
     return Math.max(ELECTION_MILLIS_MIN, Timing.HEARTBEATS_PER_ELECTION * heartbeat);
   }
 
-  StallModel stalls() {
+  StallModel stallModel() {
     return new StallModel(measured, heartbeat, bounds.profile());
   }
 
   /// The timeouts of [#target], without its explanation.
   Timing timing(StallModel stalls) {
-    return bounded(wantedMillis(stalls));
+    return bounded(desiredTimeoutMillis(stalls));
   }
 
   private Timing bounded(long electionMillis) {
     long jitter = Math.round(4 * (roundTrip + measured.syncMillis()));
-    return bounds.nearest(heartbeat, electionMillis, jitter);
+    return bounds.clamp(heartbeat, electionMillis, jitter);
   }
 
-  private long wantedMillis(StallModel stalls) {
-    long forGaps = cheapest(stalls, Stall.Kind.QUORUM_GAP::equals, Timing.ELECTION_MILLIS_MAX);
-    return cheapest(stalls, _ -> true, Math.max(forGaps, longestWaitMillis(stalls)));
+  private long desiredTimeoutMillis(StallModel stalls) {
+    long forGaps =
+        cheapestTimeoutMillis(stalls, Stall.Kind.QUORUM_GAP::equals, Timing.ELECTION_MILLIS_MAX);
+    return cheapestTimeoutMillis(stalls, _ -> true, Math.max(forGaps, longestWaitMillis(stalls)));
   }
 
-  private long cheapest(StallModel stalls, Predicate<Stall.Kind> kinds, long longestMillis) {
-    long resting = restingMillis();
-    long best = resting;
-    double least = stalls.costMillis(resting, kinds);
-    for (long election : Ladder.electionsFrom(shortestMillis())) {
-      double cost = stalls.costMillis(election, kinds) + Math.abs(election - resting);
+  private long cheapestTimeoutMillis(
+      StallModel stalls, Predicate<Stall.Kind> kinds, long longestMillis) {
+    long baseline = baselineMillis();
+    long best = baseline;
+    double least = stalls.costMillis(baseline, kinds);
+    for (long election : Ladder.electionsFrom(minTimeoutMillis())) {
+      double cost = stalls.costMillis(election, kinds) + Math.abs(election - baseline);
       if (election <= longestMillis && cost < least) {
         best = election;
         least = cost;
@@ -91,18 +93,18 @@ public final class TempoFormula {
   /// The longest timeout that is worth waiting for a stalled leader. Without this limit, the timeout would stay just above pauses that
   /// keep growing, and every one of them would stop writes for its whole length.
   long longestWaitMillis(StallModel stalls) {
-    return Ladder.electionAtLeast(stalls.replacementMillis(restingMillis()));
+    return Ladder.electionAtLeast(stalls.replacementMillis(baselineMillis()));
   }
 
   /// The election timeout without stalls.
-  long restingMillis() {
-    return Ladder.electionAtLeast(distanceMillis());
+  long baselineMillis() {
+    return Ladder.electionAtLeast(timeoutForRoundTripMillis());
   }
 
   Target target(StallModel stalls) {
-    long resting = restingMillis();
-    long wanted = wantedMillis(stalls);
-    Cause cause = cause(stalls, wanted, resting);
+    long baseline = baselineMillis();
+    long wanted = desiredTimeoutMillis(stalls);
+    Cause cause = cause(stalls, wanted, baseline);
     Timing timing = bounded(wanted);
     return timing.electionMillis() < wanted
         ? new Target(
@@ -116,26 +118,26 @@ public final class TempoFormula {
             "election timeout " + timing.electionMillis() + " ms: " + reason(cause));
   }
 
-  private Cause cause(StallModel stalls, long wanted, long resting) {
-    if (wanted > resting) {
-      return waiting(stalls, wanted, resting);
+  private Cause cause(StallModel stalls, long wanted, long baseline) {
+    if (wanted > baseline) {
+      return causeOfIncrease(stalls, wanted, baseline);
     }
     boolean replacesLeaders =
         stalls.costMillis(wanted, Stall.Kind::endsWithElection)
             < stalls.costMillis(Timing.ELECTION_MILLIS_MAX, Stall.Kind::endsWithElection);
-    if (wanted < resting || replacesLeaders) {
+    if (wanted < baseline || replacesLeaders) {
       return new Cause(
           Binding.LEADER_STALL,
           "the leader stalled %s, and replacing it (%s) costs less than waiting"
               .formatted(
-                  series(stalls.stalls(Stall.Kind::endsWithElection)),
-                  millis(stalls.changeMillis())));
+                  describeStalls(stalls.stalls(Stall.Kind::endsWithElection)),
+                  millis(stalls.leaderChangeMillis())));
     }
     int times = bounds.profile().roundTrips();
-    if (times * roundTrip >= shortestMillis()) {
+    if (times * roundTrip >= minTimeoutMillis()) {
       return new Cause(Binding.ROUND_TRIP, times + " x " + slowestLink());
     }
-    return shortestMillis() > ELECTION_MILLIS_MIN
+    return minTimeoutMillis() > ELECTION_MILLIS_MIN
         ? new Cause(Binding.HEARTBEAT, "5 heartbeats of " + heartbeat + " ms")
         : new Cause(
             Binding.FLOOR,
@@ -143,17 +145,17 @@ public final class TempoFormula {
   }
 
   /// Explains a timeout above the baseline by the kind of stall whose cost it reduces most.
-  private static Cause waiting(StallModel stalls, long wanted, long resting) {
+  private static Cause causeOfIncrease(StallModel stalls, long wanted, long baseline) {
     Stall.Kind kind =
         Stream.of(Stall.Kind.QUORUM_GAP, Stall.Kind.LEADER_PAUSE, Stall.Kind.LEADER_CUT_OFF)
             .max(
                 Comparator.comparingDouble(one ->
-                    stalls.costMillis(resting, one::equals)
+                    stalls.costMillis(baseline, one::equals)
                         - stalls.costMillis(wanted, one::equals)))
             .orElseThrow();
-    String series = series(stalls.stalls(kind::equals));
+    String series = describeStalls(stalls.stalls(kind::equals));
     String cheaper =
-        ", and waiting costs less than replacing it (" + millis(stalls.changeMillis()) + ")";
+        ", and waiting costs less than replacing it (" + millis(stalls.leaderChangeMillis()) + ")";
     return switch (kind) {
       case LEADER_PAUSE -> new Cause(Binding.LATENESS, "the leader paused " + series + cheaper);
       case LEADER_CUT_OFF ->
@@ -168,7 +170,7 @@ public final class TempoFormula {
   }
 
   /// Describes the stalls, for example as `12 times in 3 min, for up to 800 ms`.
-  private static String series(List<Stall> stalls) {
+  private static String describeStalls(List<Stall> stalls) {
     long oldest = stalls.stream().mapToLong(Stall::ageMillis).max().orElse(0);
     return "%s in %d min, for up to %d ms"
         .formatted(

@@ -9,7 +9,7 @@ import java.util.Set;
 /// @param raiseWantedMillis how long longer timeouts have been needed
 /// @param calmMillis how long shorter timeouts would have been enough, not counting disturbances
 /// @param unchangedMillis the time since the planner last requested a change
-/// @param leftOut voters that are too far away for the timeouts that the others need; they should
+/// @param excluded voters that are too far away for the timeouts that the others need; they should
 ///     not lead
 public record TempoMemory(
     long observedMillis,
@@ -17,14 +17,14 @@ public record TempoMemory(
     long calmMillis,
     long unchangedMillis,
     Hold hold,
-    Set<String> leftOut) {
+    Set<String> excluded) {
 
   public TempoMemory {
-    leftOut = Set.copyOf(leftOut);
+    excluded = Set.copyOf(excluded);
   }
 
-  TempoMemory changed(Hold next) {
-    return new TempoMemory(observedMillis, raiseWantedMillis, calmMillis, 0, next, leftOut);
+  TempoMemory afterChange(Hold next) {
+    return new TempoMemory(observedMillis, raiseWantedMillis, calmMillis, 0, next, excluded);
   }
 
   /// Exponential backoff for lowering the timeouts. The delay doubles each time that they have to

@@ -53,24 +53,24 @@ public final class TempoPlanner {
   private TempoPlanner(TempoInput input, TempoMemory before) {
     this.input = input;
     current = input.current();
-    Set<String> leftOut = Outliers.of(input.measured(), input.bounds(), before.leftOut());
-    kept = input.measured().without(leftOut);
+    Set<String> excluded = Outliers.of(input.measured(), input.bounds(), before.excluded());
+    kept = input.measured().without(excluded);
     formula = new TempoFormula(kept, input.bounds());
-    stalls = formula.stalls();
+    stalls = formula.stallModel();
     target = formula.target(stalls);
-    lower = lower();
+    lower = loweredTiming();
     long elapsed = input.elapsedMillis();
-    long calm = input.disturbed() || !kept.complete() ? 0 : elapsed;
+    long calm = input.disturbed() || !kept.isComplete() ? 0 : elapsed;
     boolean forgotten =
         before.unchangedMillis() > FORGET_MILLIS && before.hold().lowerAfterMillis() == 0;
     memory =
         new TempoMemory(
             before.observedMillis() + elapsed,
             isRaiseWanted() ? before.raiseWantedMillis() + elapsed : 0,
-            lower.sameBeat(current) ? 0 : before.calmMillis() + calm,
+            lower.equalsIgnoringJitter(current) ? 0 : before.calmMillis() + calm,
             before.unchangedMillis() + elapsed,
             forgotten ? Hold.NONE : before.hold(),
-            leftOut);
+            excluded);
   }
 
   /// Evaluates one set of measurements.
@@ -79,23 +79,24 @@ public final class TempoPlanner {
   }
 
   private TempoPlan plan() {
-    if (!input.bounds().allow(current)) {
+    if (!input.bounds().allows(current)) {
       Timing nearest = timing(current.heartbeatMillis(), current.electionMillis());
       String reason = "the previous timeouts were outside the configured bounds";
       return change(new Target(nearest, Binding.BOUND, reason), memory.hold());
     }
     if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
-      if (isRaiseWanted() && (isForStalls() || memory.raiseWantedMillis() > DISTANCE_MILLIS)) {
+      if (isRaiseWanted() && (isRaisedByStalls() || memory.raiseWantedMillis() > DISTANCE_MILLIS)) {
         // An increase caused by a starting member adds no backoff, so it is reverted soon after the
         // member has settled.
-        boolean passing = input.disturbed() && isForStalls();
-        return change(explained(raised()), passing ? memory.hold() : memory.hold().raised());
+        boolean temporary = input.disturbed() && isRaisedByStalls();
+        return change(
+            withReason(raisedTiming()), temporary ? memory.hold() : memory.hold().raised());
       }
-      if (canLower() && !isUrgent() && startsTooLong()) {
+      if (canLower() && !isDecreaseUrgent() && isInitialTimeoutTooLong()) {
         long election = Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
-        return change(partOfTheWay(timing(lower.heartbeatMillis(), election)), memory.hold());
+        return change(partialDecrease(timing(lower.heartbeatMillis(), election)), memory.hold());
       }
-      if (canLower() && (isUrgent() || untilLowerMillis() == 0)) {
+      if (canLower() && (isDecreaseUrgent() || untilLowerMillis() == 0)) {
         return change(decrease(), memory.hold().lowered());
       }
     }
@@ -105,10 +106,10 @@ public final class TempoPlanner {
   }
 
   private TempoPlan change(Target next, Hold hold) {
-    return new TempoPlan(Optional.of(next), target, OptionalLong.empty(), memory.changed(hold));
+    return new TempoPlan(Optional.of(next), target, OptionalLong.empty(), memory.afterChange(hold));
   }
 
-  private Target explained(Timing next) {
+  private Target withReason(Timing next) {
     long election = next.electionMillis();
     return new Target(
         next,
@@ -120,12 +121,12 @@ public final class TempoPlanner {
   }
 
   private Target decrease() {
-    return partOfTheWay(stopsAtDefaults() ? lowerToDefaults() : lower);
+    return partialDecrease(stopsAtDefaults() ? lowerToDefaults() : lower);
   }
 
-  private Target partOfTheWay(Timing next) {
-    if (next.sameBeat(lower)) {
-      return explained(lower);
+  private Target partialDecrease(Timing next) {
+    if (next.equalsIgnoringJitter(lower)) {
+      return withReason(lower);
     }
     return new Target(
         next,
@@ -135,7 +136,7 @@ public final class TempoPlanner {
   }
 
   /// Whether a new cluster waits longer for its stalling leaders than a tuned one ever would.
-  private boolean startsTooLong() {
+  private boolean isInitialTimeoutTooLong() {
     return memory.observedMillis() < OBSERVE_MILLIS
         && !stalls.stalls(Stall.Kind::endsWithElection).isEmpty()
         && current.electionMillis()
@@ -145,8 +146,8 @@ public final class TempoPlanner {
   /// Whether the next decrease stops at etcd's defaults because the cluster is new.
   private boolean stopsAtDefaults() {
     return memory.observedMillis() < OBSERVE_MILLIS
-        && !isUrgent()
-        && !lowerToDefaults().sameBeat(current);
+        && !isDecreaseUrgent()
+        && !lowerToDefaults().equalsIgnoringJitter(current);
   }
 
   private Timing lowerToDefaults() {
@@ -160,21 +161,22 @@ public final class TempoPlanner {
         || target.timing().heartbeatMillis() > current.heartbeatMillis();
   }
 
-  private boolean isForStalls() {
-    return target.timing().electionMillis() > formula.restingMillis();
+  private boolean isRaisedByStalls() {
+    return target.timing().electionMillis() > formula.baselineMillis();
   }
 
-  private Timing raised() {
+  private Timing raisedTiming() {
     return timing(
         Math.max(current.heartbeatMillis(), target.timing().heartbeatMillis()),
         Math.max(current.electionMillis(), target.timing().electionMillis()));
   }
 
-  private Timing lower() {
-    if (isRaiseWanted() || target.timing().sameBeat(current)) {
+  private Timing loweredTiming() {
+    if (isRaiseWanted() || target.timing().equalsIgnoringJitter(current)) {
       return current;
     }
-    Timing safe = new TempoFormula(kept.fartherBy(LOWER_MARGIN), input.bounds()).timing(stalls);
+    Timing safe =
+        new TempoFormula(kept.withRoundTripsScaledBy(LOWER_MARGIN), input.bounds()).timing(stalls);
     return timing(
         Math.min(current.heartbeatMillis(), safe.heartbeatMillis()),
         Math.clamp(
@@ -182,10 +184,10 @@ public final class TempoPlanner {
   }
 
   private boolean canLower() {
-    return !lower.sameBeat(current) && kept.complete();
+    return !lower.equalsIgnoringJitter(current) && kept.isComplete();
   }
 
-  private boolean isUrgent() {
+  private boolean isDecreaseUrgent() {
     double cost = stalls.costMillis(current.electionMillis());
     return cost - stalls.costMillis(lower.electionMillis())
         > Math.max(URGENT_SHARE * ExpectedStall.HOUR_MILLIS, URGENT_SAVING * cost);
@@ -198,6 +200,6 @@ public final class TempoPlanner {
   }
 
   private Timing timing(long heartbeat, long election) {
-    return input.bounds().nearest(heartbeat, election, target.timing().jitterMillis());
+    return input.bounds().clamp(heartbeat, election, target.timing().jitterMillis());
   }
 }

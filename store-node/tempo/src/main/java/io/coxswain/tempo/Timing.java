@@ -46,7 +46,7 @@ public record Timing(long heartbeatMillis, long electionMillis, long jitterMilli
 
   /// Whether the heartbeat interval and election timeout are equal. A change of the jitter alone is
   /// not worth a Raft entry.
-  public boolean sameBeat(Timing other) {
+  public boolean equalsIgnoringJitter(Timing other) {
     return heartbeatMillis == other.heartbeatMillis && electionMillis == other.electionMillis;
   }
 

@@ -153,7 +153,7 @@ class TempoFormulaTest {
     cluster.odd = odd;
     cluster.oddRoundTrip = roundTrip;
     cluster.down = down;
-    assertThat(String.join("", new TreeSet<>(cluster.look().memory().leftOut())))
+    assertThat(String.join("", new TreeSet<>(cluster.look().memory().excluded())))
         .isEqualTo(leftOut);
     assertThat(election() == 300).isEqualTo(!leftOut.isEmpty());
   }
@@ -165,7 +165,7 @@ class TempoFormulaTest {
     cluster.voters = voters;
     cluster.odd = far;
     cluster.spare = Set.of("e");
-    assertThat(String.join("", new TreeSet<>(cluster.look().memory().leftOut())))
+    assertThat(String.join("", new TreeSet<>(cluster.look().memory().excluded())))
         .isEqualTo(leftOut);
   }
 

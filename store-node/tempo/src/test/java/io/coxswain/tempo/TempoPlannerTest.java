@@ -200,7 +200,7 @@ class TempoPlannerTest {
     for (int step = 0; step < 200; step++) {
       draw(random);
       cluster.look();
-      assertThat(cluster.bounds.allow(cluster.current)).isTrue();
+      assertThat(cluster.bounds.allows(cluster.current)).isTrue();
     }
     for (int step = 0; step < 100; step++) {
       draw(random);

@@ -70,7 +70,7 @@ public final class MvccBench {
         state.flush();
       }
       try (StateStore state = stores.open("state")) {
-        once("open again", () -> MvccStore.open(state).keys() + " keys");
+        once("open again", () -> MvccStore.open(state).keyCount() + " keys");
       }
     }
     out.printf("memory: %s resident%n", resident());

@@ -19,7 +19,7 @@ public final class NoProxy {
   public static boolean exempts(String list, HostAndPort server) {
     String host = server.getHost().toLowerCase(Locale.ROOT);
     return host.equals("localhost")
-        || literal(host).filter(InetAddress::isLoopbackAddress).isPresent()
+        || parseIpAddress(host).filter(InetAddress::isLoopbackAddress).isPresent()
         || Splitter.on(',')
             .trimResults()
             .omitEmptyStrings()
@@ -29,7 +29,7 @@ public final class NoProxy {
 
   /// A malformed entry matches nothing. A name is not resolved to compare it with an address.
   private static boolean matches(String entry, String host, int port) {
-    Optional<InetAddress> address = literal(host);
+    Optional<InetAddress> address = parseIpAddress(host);
     try {
       if (entry.contains("/")) {
         return address.filter(one -> isInRange(one, entry)).isPresent();
@@ -37,7 +37,7 @@ public final class NoProxy {
       HostAndPort exempt = HostAndPort.fromString(entry);
       boolean sameHost =
           address.isPresent()
-              ? address.equals(literal(exempt.getHost()))
+              ? address.equals(parseIpAddress(exempt.getHost()))
               : isInDomain(host, exempt.getHost());
       return entry.equals("*") || (sameHost && exempt.getPortOrDefault(port) == port);
     } catch (IllegalArgumentException _) {
@@ -64,7 +64,7 @@ public final class NoProxy {
         && difference.bitLength() <= hostBits;
   }
 
-  private static Optional<InetAddress> literal(String host) {
+  private static Optional<InetAddress> parseIpAddress(String host) {
     return Optional.of(host).filter(InetAddresses::isInetAddress).map(InetAddresses::forString);
   }
 }

@@ -34,24 +34,24 @@ public enum HealthCause {
       "writes wait until their timeout",
       "fix the other findings, and check the disks and links of all voters");
 
-  private final String word;
+  private final String label;
   private final String action;
   private final String remedy;
 
-  HealthCause(String word, String action, String remedy) {
-    this.word = word;
+  HealthCause(String label, String action, String remedy) {
+    this.label = label;
     this.action = action;
     this.remedy = remedy;
   }
 
   /// The name in findings, conditions and metrics.
-  public String word() {
-    return word;
+  public String label() {
+    return label;
   }
 
   Finding finding(String culprit, String evidence) {
     return Finding.newBuilder()
-        .setCause(word)
+        .setCause(label)
         .setCulprit(culprit)
         .setHarmful(true)
         .setEvidence(evidence)

@@ -68,7 +68,7 @@ public final class Progress {
   }
 
   /// Whether the follower has yet to be sent this commit index.
-  public boolean owesCommit(long commit) {
+  public boolean needsCommitUpdate(long commit) {
     return state == ProgressState.REPLICATE && sentCommit < commit;
   }
 
@@ -78,7 +78,7 @@ public final class Progress {
   }
 
   /// Records an append of `count` entries starting at `next`, with its size and commit index.
-  public void sent(int count, long bytes, long commit) {
+  public void onSent(int count, long bytes, long commit) {
     sentCommit = Math.max(sentCommit, commit);
     if (state == ProgressState.PROBE) {
       probeSent = true;
@@ -93,8 +93,8 @@ public final class Progress {
   ///
   /// @param firstIndex the first index of the leader's log. A follower leaves SNAPSHOT as soon as
   ///     it can continue from there, whichever snapshot it installed.
-  public boolean accepted(long index, long firstIndex) {
-    boolean news = index > match;
+  public boolean onAccepted(long index, long firstIndex) {
+    boolean advanced = index > match;
     match = Math.max(match, index);
     next = Math.max(next, match + 1);
     switch (state) {
@@ -110,16 +110,16 @@ public final class Progress {
         }
       }
     }
-    return news;
+    return advanced;
   }
 
   /// Records that the logs do not match at `rejected`, but may match at `hint`. A stale rejection
   /// is ignored.
-  public void rejected(long rejected, long hint) {
+  public void onRejected(long rejected, long hint) {
     switch (state) {
       case REPLICATE -> {
         if (rejected > match) {
-          probe();
+          becomeProbe();
         }
       }
       case PROBE -> {
@@ -133,13 +133,13 @@ public final class Progress {
   }
 
   /// Switches to PROBE, because it is unknown which entries after `match` have arrived.
-  public void probe() {
+  public void becomeProbe() {
     next = Math.max(match, pendingSnapshot) + 1;
     become(ProgressState.PROBE);
   }
 
   /// The follower needs a snapshot at `minimumIndex` or later.
-  public void awaitSnapshot(long minimumIndex) {
+  public void becomeSnapshot(long minimumIndex) {
     become(ProgressState.SNAPSHOT);
     pendingSnapshot = minimumIndex;
   }
@@ -152,7 +152,7 @@ public final class Progress {
     if (!ok) {
       pendingSnapshot = 0;
     }
-    probe();
+    becomeProbe();
     probeSent = true;
   }
 

@@ -22,14 +22,14 @@ public final class VoteTally {
 
   /// The outcome among `voters`. Responses from other members are ignored.
   ///
-  /// @param silent whether a voter is known to be down, and so will not respond
-  public Outcome among(List<Long> voters, LongPredicate silent) {
+  /// @param isDown whether a voter is known to be down, and so will not respond
+  public Outcome outcome(List<Long> voters, LongPredicate isDown) {
     int granted = 0;
     int open = 0;
     for (Long voter : voters) {
       Boolean vote = votes.get(voter);
       if (vote == null) {
-        open += silent.test(voter) ? 0 : 1;
+        open += isDown.test(voter) ? 0 : 1;
       } else if (vote) {
         granted++;
       }

@@ -35,17 +35,17 @@ class QuorumTest {
     VoteTally tally = new VoteTally();
     tally.record(1, true);
     tally.record(9, true);
-    assertThat(tally.among(voters, _ -> false)).isEqualTo(VoteTally.Outcome.OPEN);
+    assertThat(tally.outcome(voters, _ -> false)).isEqualTo(VoteTally.Outcome.OPEN);
     tally.record(2, false);
     tally.record(2, true);
-    assertThat(tally.among(voters, _ -> false)).isEqualTo(VoteTally.Outcome.OPEN);
+    assertThat(tally.outcome(voters, _ -> false)).isEqualTo(VoteTally.Outcome.OPEN);
     tally.record(3, true);
-    assertThat(tally.among(voters, _ -> false)).isEqualTo(VoteTally.Outcome.WON);
+    assertThat(tally.outcome(voters, _ -> false)).isEqualTo(VoteTally.Outcome.WON);
 
     VoteTally lost = new VoteTally();
     lost.record(2, false);
     lost.record(3, false);
-    assertThat(lost.among(voters, _ -> false)).isEqualTo(VoteTally.Outcome.LOST);
+    assertThat(lost.outcome(voters, _ -> false)).isEqualTo(VoteTally.Outcome.LOST);
   }
 
   @Test
@@ -54,8 +54,8 @@ class QuorumTest {
     VoteTally tally = new VoteTally();
     tally.record(1, true);
     tally.record(2, false);
-    assertThat(tally.among(voters, voter -> voter == 3)).isEqualTo(VoteTally.Outcome.LOST);
+    assertThat(tally.outcome(voters, voter -> voter == 3)).isEqualTo(VoteTally.Outcome.LOST);
     tally.record(3, true);
-    assertThat(tally.among(voters, voter -> voter == 3)).isEqualTo(VoteTally.Outcome.WON);
+    assertThat(tally.outcome(voters, voter -> voter == 3)).isEqualTo(VoteTally.Outcome.WON);
   }
 }

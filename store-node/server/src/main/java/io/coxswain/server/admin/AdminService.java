@@ -93,12 +93,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       SetTimingRequest request, RaftStatus status) {
     Timing current = status.timing().current();
     if (current.epoch() != request.getExpectedEpoch()) {
-      return CompletableFuture.failedFuture(outdated(current));
+      return CompletableFuture.failedFuture(staleEpochError(current));
     }
-    Timing next = wanted(request);
-    Optional<String> objection = backend.timings().objection(next);
-    if (objection.isPresent()) {
-      return failed(Status.FAILED_PRECONDITION, objection.get());
+    Timing next = parseRequest(request);
+    Optional<String> rejection = backend.timings().rejectionReason(next);
+    if (rejection.isPresent()) {
+      return failed(Status.FAILED_PRECONDITION, rejection.get());
     }
     return backend
         .timings()
@@ -113,21 +113,21 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         });
   }
 
-  private static StatusRuntimeException outdated(Timing current) {
+  private static StatusRuntimeException staleEpochError(Timing current) {
     return Status.ABORTED
         .withDescription("the current timing epoch is %d".formatted(current.epoch()))
         .asRuntimeException();
   }
 
-  private static Timing wanted(SetTimingRequest request) {
+  private static Timing parseRequest(SetTimingRequest request) {
     long election = request.getElectionNanos();
-    boolean sound =
+    boolean valid =
         request.getHeartbeatNanos() > 0
             && election / Timing.HEARTBEATS_PER_ELECTION_MIN >= request.getHeartbeatNanos()
             && election <= TimingFloor.ELECTION_NANOS_MAX
             && request.getJitterNanos() >= 0
             && request.getJitterNanos() <= election;
-    if (!sound) {
+    if (!valid) {
       throw Status.INVALID_ARGUMENT
           .withDescription(
               "the election timeout must be at least 5 heartbeat intervals and at most 50 s,"
@@ -145,12 +145,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       SetTimingPolicyRequest request, StreamObserver<SetTimingPolicyResponse> client) {
     Answers.send(
         client,
-        asLeader()
+        requireLeader()
             .thenCompose(_ -> {
               try {
                 return backend.timings().setPolicy(request.getPolicy());
-              } catch (IllegalArgumentException unsound) {
-                return failed(Status.INVALID_ARGUMENT, String.valueOf(unsound.getMessage()));
+              } catch (IllegalArgumentException invalid) {
+                return failed(Status.INVALID_ARGUMENT, String.valueOf(invalid.getMessage()));
               }
             })
             .thenApply(_ -> SetTimingPolicyResponse.getDefaultInstance()));
@@ -161,7 +161,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       ChangeMembershipRequest request, StreamObserver<ChangeMembershipResponse> client) {
     Answers.send(
         client,
-        asLeader()
+        requireLeader()
             .thenCompose(_ ->
                 backend
                     .membership()
@@ -195,21 +195,21 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> client) {
     Answers.send(
         client,
-        asLeader()
+        requireLeader()
             .thenCompose(status -> {
               long target =
                   request.getTargetId() != 0
                       ? request.getTargetId()
                       : status
-                          .furthestVoter(MemberId.NONE)
+                          .bestTransferee(MemberId.NONE)
                           .orElseThrow(() -> new RequestFailed(WireError.UNHEALTHY));
               return backend.leadership().transferTo(target);
             })
             .thenApply(_ -> {
-              LeaderFeed.Lead lead = backend.leaders().latest();
+              LeaderFeed.Lead leader = backend.leaders().latest();
               return TransferLeadershipResponse.newBuilder()
-                  .setLeaderId(lead.leaderId())
-                  .setTerm(lead.term())
+                  .setLeaderId(leader.leaderId())
+                  .setTerm(leader.term())
                   .build();
             }));
   }
@@ -220,17 +220,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     Answers.send(
         client,
         CompletableFuture.completedFuture(request)
-            .thenApply(AdminService::wanted)
+            .thenApply(AdminService::parseRequest)
             .thenCompose(backend.space()::configure)
             .thenApply(
                 now -> ConfigureSpaceResponse.newBuilder().setSettings(now.toWire()).build()));
   }
 
-  private static SpaceSettings wanted(ConfigureSpaceRequest request) {
+  private static SpaceSettings parseRequest(ConfigureSpaceRequest request) {
     try {
       return SpaceSettings.of(request.getSettings());
-    } catch (IllegalArgumentException unsound) {
-      throw Status.INVALID_ARGUMENT.withDescription(unsound.getMessage()).asRuntimeException();
+    } catch (IllegalArgumentException invalid) {
+      throw Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asRuntimeException();
     }
   }
 
@@ -240,13 +240,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     Answers.send(
         client,
         CompletableFuture.completedFuture(request)
-            .thenApply(AdminService::wanted)
+            .thenApply(AdminService::parseRequest)
             .thenCompose(backend.raiseFeatureLevel())
             .thenApply(
                 now -> RaiseFeatureLevelResponse.newBuilder().setLevel(now.number()).build()));
   }
 
-  private static FeatureLevel wanted(RaiseFeatureLevelRequest request) {
+  private static FeatureLevel parseRequest(RaiseFeatureLevelRequest request) {
     int level = request.getLevel();
     return level == 0
         ? FeatureLevel.HIGHEST
@@ -304,12 +304,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     ServerCallStreamObserver<WatchLeaderResponse> call =
         (ServerCallStreamObserver<WatchLeaderResponse>) client;
     LeaderNotices notices = new LeaderNotices(call, backend.identity().memberId());
-    call.setOnCancelHandler(backend.leaders().listen(notices::tell));
-    notices.tell(backend.leaders().latest());
+    call.setOnCancelHandler(backend.leaders().listen(notices::publish));
+    notices.publish(backend.leaders().latest());
   }
 
   /// Returns the Raft status, or fails with `NOT_LEADER` if this member is not the leader.
-  private CompletableFuture<RaftStatus> asLeader() {
+  private CompletableFuture<RaftStatus> requireLeader() {
     return backend
         .raft()
         .get()

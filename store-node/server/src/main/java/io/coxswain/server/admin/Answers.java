@@ -45,7 +45,7 @@ final class Answers {
   }
 
   private static Status toStatus(Throwable failure) {
-    return Causes.of(failure) instanceof MembershipMoved moved
+    return Causes.unwrap(failure) instanceof MembershipMoved moved
         ? Status.ABORTED.withDescription(moved.getMessage())
         : Faults.toStatus(failure);
   }

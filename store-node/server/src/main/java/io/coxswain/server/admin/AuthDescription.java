@@ -24,22 +24,22 @@ final class AuthDescription {
   static DescribeAuthResponse of(AuthReads auth) {
     // Read the revision first. After a concurrent change it is then stale, so the caller fetches
     // the description again.
-    DescribeAuthResponse.Builder answer =
+    DescribeAuthResponse.Builder response =
         DescribeAuthResponse.newBuilder().setSummary(summary(auth));
     for (String name : auth.users().getUsersList()) {
       auth.password(name)
           .ifPresent(password ->
-              answer.addUsers(
+              response.addUsers(
                   User.newBuilder()
                       .setName(name)
-                      .setNoPassword(password.none())
+                      .setNoPassword(password.noPassword())
                       .addAllRoles(
                           auth.rolesOf(name).stream().map(ByteString::toStringUtf8).toList())));
     }
     for (String name : auth.roles().getRolesList()) {
-      role(auth, name).ifPresent(answer::addRoles);
+      role(auth, name).ifPresent(response::addRoles);
     }
-    return answer.build();
+    return response.build();
   }
 
   /// Returns empty if the role was deleted concurrently.

@@ -152,7 +152,7 @@ final class Description {
             .setContactGap(
                 ContactGap.newBuilder()
                     .setSamples(gaps.samples())
-                    .setNowNanos(backend.measured().contact().nowNanos())
+                    .setNowNanos(backend.measured().contact().currentGapNanos())
                     .setP99Nanos(gaps.p99Nanos())
                     .setP999Nanos(gaps.p999Nanos())
                     .setMaxNanos(gaps.maxNanos()));

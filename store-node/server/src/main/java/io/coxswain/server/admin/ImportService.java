@@ -24,8 +24,8 @@ public final class ImportService extends ImportGrpc.ImportImplBase {
 
   @Override
   public void apply(ImportRequest request, StreamObserver<ImportResponse> client) {
-    boolean asksOnly = request.getChangesCount() == 0 && request.getEndedLeasesCount() == 0;
-    if (!asksOnly && !importing.getAsBoolean()) {
+    boolean statusOnly = request.getChangesCount() == 0 && request.getEndedLeasesCount() == 0;
+    if (!statusOnly && !importing.getAsBoolean()) {
       client.onError(
           Status.FAILED_PRECONDITION
               .withDescription("this cluster is not in import mode")

@@ -21,25 +21,25 @@ final class LeaderNotices {
     call.setOnReadyHandler(this::sendIfReady);
   }
 
-  synchronized void tell(LeaderFeed.Lead lead) {
-    if (lead.term() < newestTerm || call.isCancelled()) {
+  synchronized void publish(LeaderFeed.Lead leader) {
+    if (leader.term() < newestTerm || call.isCancelled()) {
       return;
     }
-    newestTerm = lead.term();
-    unsent = lead;
+    newestTerm = leader.term();
+    unsent = leader;
     sendIfReady();
   }
 
   private synchronized void sendIfReady() {
-    LeaderFeed.Lead lead = unsent;
-    if (lead == null || !call.isReady()) {
+    LeaderFeed.Lead leader = unsent;
+    if (leader == null || !call.isReady()) {
       return;
     }
     unsent = null;
     call.onNext(
         WatchLeaderResponse.newBuilder()
-            .setLeaderId(lead.leaderId())
-            .setTerm(lead.term())
+            .setLeaderId(leader.leaderId())
+            .setTerm(leader.term())
             .setMemberId(memberId)
             .build());
   }

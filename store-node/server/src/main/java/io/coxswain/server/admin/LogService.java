@@ -17,7 +17,7 @@ public final class LogService extends LogGrpc.LogImplBase {
   private static final int CALLS_MAX = 8;
 
   private final LongFunction<CompletableFuture<ReadLogResponse>> log;
-  private final Semaphore places = new Semaphore(CALLS_MAX);
+  private final Semaphore permits = new Semaphore(CALLS_MAX);
 
   /// @param log reads entries, starting at the given index
   public LogService(LongFunction<CompletableFuture<ReadLogResponse>> log) {
@@ -26,18 +26,18 @@ public final class LogService extends LogGrpc.LogImplBase {
 
   @Override
   public void read(ReadLogRequest request, StreamObserver<ReadLogResponse> client) {
-    if (!places.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       client.onError(WireError.TOO_MANY_REQUESTS.status().asRuntimeException());
       return;
     }
-    CompletableFuture<ReadLogResponse> answer = log.apply(request.getFromIndex());
-    Runnable leave =
+    CompletableFuture<ReadLogResponse> response = log.apply(request.getFromIndex());
+    Runnable releasePermit =
         () -> {
-          var _ = answer.whenComplete((_, _) -> places.release());
+          var _ = response.whenComplete((_, _) -> permits.release());
         };
     ServerCallStreamObserver<ReadLogResponse> call =
         (ServerCallStreamObserver<ReadLogResponse>) client;
-    call.setOnCloseHandler(leave);
-    Answers.send(call, answer, leave);
+    call.setOnCloseHandler(releasePermit);
+    Answers.send(call, response, releasePermit);
   }
 }

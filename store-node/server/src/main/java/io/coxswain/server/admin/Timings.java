@@ -19,7 +19,7 @@ public interface Timings {
   CompletableFuture<SetTimingResponse> propose(Timing next);
 
   /// Returns why this member's measurements rule out `next`, or empty if it may be proposed.
-  Optional<String> objection(Timing next);
+  Optional<String> rejectionReason(Timing next);
 
   /// Sets the tuning policy. The result completes when [#assessment()] reflects it.
   ///

@@ -102,7 +102,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.answers = answers;
-    measuring.metrics().compute(Metric.AUTH_REVISION, () -> auth.get().revision());
+    measuring.metrics().registerCallback(Metric.AUTH_REVISION, () -> auth.get().revision());
   }
 
   @Override
@@ -144,7 +144,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     if (request.getOptions().getNoPassword()) {
       write(client, RequestKind.AUTH_USER_ADD, hashed.build());
     } else {
-      hashed(
+      writeWithHashedPassword(
           client,
           RequestKind.AUTH_USER_ADD,
           request.getPassword(),
@@ -161,7 +161,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     if (request.getPassword().isEmpty()) {
       write(client, RequestKind.AUTH_USER_CHANGE_PASSWORD, request);
     } else {
-      hashed(
+      writeWithHashedPassword(
           client,
           RequestKind.AUTH_USER_CHANGE_PASSWORD,
           request.getPassword(),
@@ -241,7 +241,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         CompletableFuture.completedFuture(Holder.user(user.user()))
             .thenComposeAsync(
                 holder ->
-                    scheduled.inTurn(
+                    scheduled.schedule(
                         holder, token, call, () -> proposals.propose(user, kind, token)),
                 loop);
   }
@@ -252,7 +252,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   /// Hashes the password and proposes the request with the hash. Authorizes the caller first,
   /// because hashing is expensive.
-  private <R extends Message> void hashed(
+  private <R extends Message> void writeWithHashedPassword(
       StreamObserver<R> client,
       RequestKind kind,
       String password,
@@ -271,7 +271,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   private <R extends Message> void read(
-      StreamObserver<R> client, Message request, Function<AuthReads, R> question) {
+      StreamObserver<R> client, Message request, Function<AuthReads, R> query) {
     CallerIdentity caller = CallerIdentity.current();
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     replies.reply(
@@ -280,11 +280,11 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         () ->
             RequestFailed.attempt(() -> {
               access.require(caller, request);
-              R answer = withHeader(question.apply(auth.get()), headers.now());
-              return answers.within(
-                  answer.getSerializedSize(),
+              R response = withHeader(query.apply(auth.get()), headers.now());
+              return answers.buildWithinBudget(
+                  response.getSerializedSize(),
                   call,
-                  () -> CompletableFuture.completedFuture(answer));
+                  () -> CompletableFuture.completedFuture(response));
             }));
   }
 
@@ -293,18 +293,17 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     write(client, writes.propose(CallerIdentity.current(), kind, request));
   }
 
-  @SuppressWarnings(
-      "unchecked") // Applying a request yields the response type of its method.
+  @SuppressWarnings("unchecked") // Applying a request yields the response type of its method.
   private <R extends Message> void write(
       StreamObserver<R> client, CompletableFuture<Applied> applied) {
     replies.reply(client, applied, result -> withHeader((R) result.response(), headers.of(result)));
   }
 
   @SuppressWarnings("unchecked") // toBuilder().build() preserves the message type.
-  private static <R extends Message> R withHeader(R answer, ResponseHeader header) {
+  private static <R extends Message> R withHeader(R response, ResponseHeader header) {
     return (R)
-        answer.toBuilder()
-            .setField(answer.getDescriptorForType().findFieldByName(HEADER), header)
+        response.toBuilder()
+            .setField(response.getDescriptorForType().findFieldByName(HEADER), header)
             .build();
   }
 }

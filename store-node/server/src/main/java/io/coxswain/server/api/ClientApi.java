@@ -55,11 +55,11 @@ public final class ClientApi {
   private final List<ServerServiceDefinition> services;
   private final List<ServerStreamTracer.Factory> tracers;
   private final ApiLimits limits;
-  private final AnswerBudget answers;
+  private final AnswerBudget responseBudget;
   private final ScheduledWrites scheduled;
   private final Access access;
   private final AuthInterceptor callers;
-  private final CatchUpInterceptor start;
+  private final CatchUpInterceptor catchUp;
   private final UsageService usage;
   private final MemberFacts facts;
   private final Redirects redirects;
@@ -67,8 +67,8 @@ public final class ClientApi {
 
   /// Metrics settings for client calls.
   ///
-  /// @param everyCall whether to record the duration of every call, by method
-  public record Measuring(Metrics metrics, Clock clock, boolean everyCall) {}
+  /// @param timesEveryCall whether to record the duration of every call, by method
+  public record Measuring(Metrics metrics, Clock clock, boolean timesEveryCall) {}
 
   /// @param loops the event loops on which responses are built and sent
   /// @param randomness the source of lease IDs
@@ -94,10 +94,11 @@ public final class ClientApi {
             limits.maxRequestBytes(),
             new RequestTimes(metrics, measuring.clock()),
             backend.facts()::role);
-    answers = new AnswerBudget(backend.memory(), measuring.clock());
+    responseBudget = new AnswerBudget(backend.memory(), measuring.clock());
     Quota quota = new Quota(backend.facts(), backend.reads(), writes, backend.memory(), loops);
     TxnAnswers txns =
-        new TxnAnswers(backend.kv(), new Headers(backend.facts(), backend.kv()), answers, loops);
+        new TxnAnswers(
+            backend.kv(), new Headers(backend.facts(), backend.kv()), responseBudget, loops);
     scheduled = new ScheduledWrites(backend, loops, metrics, measuring.clock());
     WritePipeline pipeline =
         new WritePipeline(
@@ -105,9 +106,11 @@ public final class ClientApi {
     RememberedHashes hashes = new RememberedHashes(backend.hashes(), backend.facts());
     List<ServerServiceDefinition> plain =
         Stream.<BindableService>of(
-                new KvService(backend, access, writes, pipeline, txns, replies, limits, answers),
+                new KvService(
+                    backend, access, writes, pipeline, txns, replies, limits, responseBudget),
                 new WatchService(backend, access, limits, measuring.clock()),
-                new LeaseService(backend, access, writes, pipeline, replies, randomness, answers),
+                new LeaseService(
+                    backend, access, writes, pipeline, replies, randomness, responseBudget),
                 new ClusterService(backend, replies),
                 () ->
                     ServerInterceptors.intercept(
@@ -118,20 +121,20 @@ public final class ClientApi {
                     writes,
                     scheduled,
                     replies,
-                    new WholeAnswers(answers, loops),
+                    new WholeAnswers(responseBudget, loops),
                     measuring),
                 grpcHealth.getHealthService())
             .map(BindableService::bindService)
             .toList();
-    Metrics.Count sentBytes = metrics.count(Metric.CLIENT_SENT_BYTES);
+    Metrics.Count sentBytes = metrics.counter(Metric.CLIENT_SENT_BYTES);
     leaderRequired = new LeaderRequired(backend.facts());
     CallGate gate = new CallGate(backend.facts(), leaderRequired, metrics);
     CallCounts counts =
         new CallCounts(
             metrics,
             plain,
-            measuring.everyCall() ? Optional.of(measuring.clock()) : Optional.empty());
-    start = new CatchUpInterceptor(backend.facts(), loops);
+            measuring.timesEveryCall() ? Optional.of(measuring.clock()) : Optional.empty());
+    catchUp = new CatchUpInterceptor(backend.facts(), loops);
     callers = new AuthInterceptor(access, backend, loops);
     usage = new UsageService(backend, access, replies, measuring.clock());
     facts = backend.facts();
@@ -141,7 +144,7 @@ public final class ClientApi {
         plain.stream()
             .map(service ->
                 ServerInterceptors.intercept(
-                    service, usage, callers, gate, counts, start, redirects))
+                    service, usage, callers, gate, counts, catchUp, redirects))
             .map(service -> withChunkedResponses(service, loops, sentBytes::add))
             .toList();
   }
@@ -167,15 +170,15 @@ public final class ClientApi {
   public ServerServiceDefinition guard(ServerServiceDefinition service) {
     ServerServiceDefinition.Builder guarded =
         ServerServiceDefinition.builder(service.getServiceDescriptor());
-    ServerServiceDefinition now = ServerInterceptors.intercept(service, callers);
-    ServerServiceDefinition later = ServerInterceptors.intercept(service, callers, start);
+    ServerServiceDefinition immediate = ServerInterceptors.intercept(service, callers);
+    ServerServiceDefinition afterCatchUp = ServerInterceptors.intercept(service, callers, catchUp);
     service
         .getMethods()
         .forEach(method -> {
-          MethodDescriptor<?, ?> what = method.getMethodDescriptor();
+          MethodDescriptor<?, ?> descriptor = method.getMethodDescriptor();
           guarded.addMethod(
-              (MethodAccess.of(what) == MethodAccess.ROOT ? later : now)
-                  .getMethod(what.getFullMethodName()));
+              (MethodAccess.of(descriptor) == MethodAccess.ROOT ? afterCatchUp : immediate)
+                  .getMethod(descriptor.getFullMethodName()));
         });
     return guarded.build();
   }
@@ -192,24 +195,27 @@ public final class ClientApi {
   }
 
   /// The memory for responses, which services outside this class share.
-  public AnswerBudget answers() {
-    return answers;
+  public AnswerBudget responseBudget() {
+    return responseBudget;
   }
 
   /// Reserves memory for a response that is not sent over gRPC.
   ///
-  /// @param stalled aborts the response if the client does not read it
+  /// @param onStall aborts the response if the client does not read it
   /// @return a future that fails if the memory is not granted in time
   public CompletableFuture<ResponsePermit> responsePermit(
-      Holder holder, long bytes, Runnable stalled) {
-    return answers.queueFor(bytes).take(holder, bytes, false, stalled).thenApply(turn -> turn);
+      Holder holder, long bytes, Runnable onStall) {
+    return responseBudget
+        .queueFor(bytes)
+        .reserve(holder, bytes, false, onStall)
+        .thenApply(permit -> permit);
   }
 
   /// Runs periodic work, such as rejecting requests that have waited too long for memory and
   /// reclaiming memory from clients that do not read their responses. Call it several times a
   /// second.
   public void tick() {
-    answers.tick();
+    responseBudget.tick();
     scheduled.tick();
     access.tick();
     var _ = leaderRequired.hasLeader();
@@ -233,7 +239,7 @@ public final class ClientApi {
           LeaseGrpc.SERVICE_NAME,
           AuthGrpc.SERVICE_NAME,
           MaintenanceGrpc.SERVICE_NAME ->
-          ChunkedResponses.in(service, sentBytes);
+          ChunkedResponses.wrap(service, sentBytes);
       case WatchGrpc.SERVICE_NAME ->
           ServerInterceptors.intercept(service, WatchCall.interceptor(loops, sentBytes));
       default -> service;

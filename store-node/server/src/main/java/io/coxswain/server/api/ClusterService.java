@@ -47,7 +47,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     replies.reply(
         client,
         change(() ->
-            new Change.Add(PeerUrls.checked(request.getPeerURLsList()), request.getIsLearner())),
+            new Change.Add(PeerUrls.validate(request.getPeerURLsList()), request.getIsLearner())),
         result ->
             MemberAddResponse.newBuilder()
                 .setHeader(headers.withoutRevision())
@@ -76,7 +76,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         client,
         change(() ->
             new Change.UpdatePeerUrls(
-                request.getID(), PeerUrls.checked(request.getPeerURLsList()))),
+                request.getID(), PeerUrls.validate(request.getPeerURLsList()))),
         result ->
             MemberUpdateResponse.newBuilder()
                 .setHeader(headers.withoutRevision())

@@ -40,7 +40,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
 
   /// Whether a message has been requested from gRPC and has not arrived yet.
-  private boolean asked;
+  private boolean requested;
 
   /// Renewals whose response has not been sent, oldest first.
   private final ArrayDeque<Renewal> renewals = new ArrayDeque<>();
@@ -76,7 +76,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
-    asked = false;
+    requested = false;
     if (closed) {
       return;
     }
@@ -90,13 +90,13 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
             () -> access.ifAllowed(caller, known, () -> renew.apply(known.getID())));
     renewals.add(new Renewal(request.getID(), header, seconds));
     if (!seconds.isDone()) {
-      replies.onLoop(seconds, (_, _) -> proceed());
+      replies.whenCompleteOnLoop(seconds, (_, _) -> proceed());
     }
     proceed();
   }
 
   @Override
-  public void onError(Throwable gone) {
+  public void onError(Throwable failure) {
     close();
   }
 
@@ -117,7 +117,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
       close();
       client.onCompleted();
     } else if (client.isReady()) {
-      takeNext();
+      requestNext();
     }
   }
 
@@ -137,19 +137,19 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   /// Returns unused slots to the pool, and requests another renewal if there is a slot for it.
   /// Called when the client has read all responses.
-  private void takeNext() {
+  private void requestNext() {
     int needed = renewals.size();
     if (borrowed > needed) {
       pool.reduceTo(holder, this, needed);
       borrowed = needed;
-    } else if (!asked
+    } else if (!requested
         && borrowed < needed
         && borrowed < BORROWED_MAX
         && pool.tryBorrow(holder, this, borrowed + 1)) {
       borrowed++;
     }
-    if (!asked && borrowed == needed) {
-      asked = true;
+    if (!requested && borrowed == needed) {
+      requested = true;
       client.request(1);
     }
   }

@@ -52,12 +52,12 @@ final class KvService extends KVGrpc.KVImplBase {
   private final Headers headers;
   private final Replies replies;
   private final ApiLimits limits;
-  private final AnswerBudget answers;
+  private final AnswerBudget responseBudget;
   private final RangeAnswers ranges;
   private final TxnAnswers txns;
   private final RequestTimes times;
 
-  /// @param answers the memory budget for responses
+  /// @param responseBudget the memory budget for responses
   KvService(
       ApiBackend backend,
       Access access,
@@ -66,7 +66,7 @@ final class KvService extends KVGrpc.KVImplBase {
       TxnAnswers txns,
       Replies replies,
       ApiLimits limits,
-      AnswerBudget answers) {
+      AnswerBudget responseBudget) {
     this.facts = backend.facts();
     this.reads = backend.reads();
     this.kv = backend.kv();
@@ -77,8 +77,8 @@ final class KvService extends KVGrpc.KVImplBase {
     this.replies = replies;
     this.limits = limits;
     this.times = writes.times();
-    this.answers = answers;
-    this.ranges = new RangeAnswers(backend.kv(), headers, answers, replies.loops());
+    this.responseBudget = responseBudget;
+    this.ranges = new RangeAnswers(backend.kv(), headers, responseBudget, replies.loops());
     this.txns = txns;
   }
 
@@ -89,16 +89,16 @@ final class KvService extends KVGrpc.KVImplBase {
     CompletableFuture<Void> readable =
         RequestFailed.attempt(() -> {
           refuseOnLearner(request);
-          RequestChecks.range(request);
-          return readable(request);
+          RequestChecks.checkRange(request);
+          return whenReadable(request);
         });
     replies.reply(
         client,
         readable,
-        times.read(
+        times.timeRead(
             RequestTimes.RANGE,
             readable,
-            () -> access.reading(caller, request, () -> ranges.answer(request, call))),
+            () -> access.readAuthorized(caller, request, () -> ranges.read(request, call))),
         (observer, result) -> result.sendTo(observer));
   }
 
@@ -107,8 +107,8 @@ final class KvService extends KVGrpc.KVImplBase {
     CallerIdentity caller = CallerIdentity.current();
     CompletableFuture<Void> readable =
         RequestFailed.attempt(() -> {
-          RequestChecks.rangeStream(request);
-          return readable(request);
+          RequestChecks.checkRangeStream(request);
+          return whenReadable(request);
         });
     RangeChunks chunks =
         new RangeChunks(
@@ -116,11 +116,11 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> access.require(caller, request),
             headers::at,
-            answers,
+            responseBudget,
             replies,
             ChunkedResponses.current(),
             (ServerCallStreamObserver<RangeStreamResponse>) client);
-    replies.onLoop(readable, (_, failure) -> chunks.begin(failure));
+    replies.whenCompleteOnLoop(readable, (_, failure) -> chunks.begin(failure));
   }
 
   @Override
@@ -129,7 +129,7 @@ final class KvService extends KVGrpc.KVImplBase {
         pipeline.submit(
             RequestKind.PUT,
             request,
-            () -> RequestChecks.put(request),
+            () -> RequestChecks.checkPut(request),
             Quota.costOf(request, kv),
             _ -> txns.responseBytes(request));
     replies.reply(
@@ -145,7 +145,7 @@ final class KvService extends KVGrpc.KVImplBase {
         pipeline.submit(
             RequestKind.DELETE_RANGE,
             request,
-            () -> RequestChecks.deleteRange(request),
+            () -> RequestChecks.checkDeleteRange(request),
             Quota.NO_COST,
             _ -> txns.responseBytes(request));
     replies.reply(
@@ -166,7 +166,7 @@ final class KvService extends KVGrpc.KVImplBase {
         pipeline.submit(
             RequestKind.TXN,
             request,
-            () -> RequestChecks.txn(request, limits.maxTxnOps()),
+            () -> RequestChecks.checkTxn(request, limits.maxTxnOps()),
             Quota.costOf(request, kv),
             spentNanos -> txns.responseBytes(request, spentNanos));
     replies.reply(
@@ -191,7 +191,7 @@ final class KvService extends KVGrpc.KVImplBase {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     CompletableFuture<Void> readable =
         RequestFailed.attempt(() -> {
-          RequestChecks.txn(request, limits.maxTxnOps());
+          RequestChecks.checkTxn(request, limits.maxTxnOps());
           return ReadOnlyTxn.isSerializable(request)
               ? CompletableFuture.completedFuture(null)
               : linearizable(request);
@@ -199,13 +199,13 @@ final class KvService extends KVGrpc.KVImplBase {
     replies.reply(
         client,
         readable,
-        times.read(
+        times.timeRead(
             RequestTimes.READ_ONLY_TXN,
             readable,
-            () -> access.reading(caller, request, () -> txns.read(request, call))));
+            () -> access.readAuthorized(caller, request, () -> txns.read(request, call))));
   }
 
-  private CompletableFuture<Void> readable(RangeRequest request) {
+  private CompletableFuture<Void> whenReadable(RangeRequest request) {
     return request.getSerializable()
         ? CompletableFuture.completedFuture(null)
         : linearizable(request);

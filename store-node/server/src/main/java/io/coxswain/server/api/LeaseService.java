@@ -68,7 +68,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> client) {
     LeaseGrantRequest withId =
-        request.getID() == 0 ? request.toBuilder().setID(freshId()).build() : request;
+        request.getID() == 0 ? request.toBuilder().setID(randomLeaseId()).build() : request;
     replies.reply(
         client,
         pipeline.submit(RequestKind.LEASE_GRANT, withId, () -> {}, Quota.costOfLease(), _ -> 0),
@@ -113,7 +113,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         client,
         readable,
         () ->
-            access.reading(
+            access.readAuthorized(
                 caller, request, () -> asPrimary(() -> answers.timeToLive(request, call))));
   }
 
@@ -125,11 +125,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         access.ifAllowed(
             caller,
             (rules, known) -> {
-              rules.requireSomebody(known);
-              leases.list().forEach(lease -> rules.readLease(known, lease));
+              rules.requireAuthenticated(known);
+              leases.list().forEach(lease -> rules.requireLeaseReadable(known, lease));
             },
             () -> CompletableFuture.completedFuture(null));
-    replies.reply(client, allowed, () -> answers.all(call));
+    replies.reply(client, allowed, () -> answers.listLeases(call));
   }
 
   /// Runs `call` only on a primary cluster, because only a primary tracks lease expiry. A member
@@ -143,7 +143,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
   /// Returns a random positive ID, because some client languages have only signed 64-bit integers.
   /// A collision is rejected when the grant is applied.
-  private long freshId() {
+  private long randomLeaseId() {
     long id;
     do {
       id = randomness.nextLong() & Long.MAX_VALUE;

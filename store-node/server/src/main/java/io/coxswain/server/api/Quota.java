@@ -60,11 +60,11 @@ final class Quota {
     if (isExceededBy(cost)) {
       return reject();
     }
-    if (cost == NO_COST || !alarmStands()) {
+    if (cost == NO_COST || !isAlarmActive()) {
       return ADMITTED;
     }
     CompletableFuture<Void> current = reads.linearizable();
-    Runnable recheck = () -> RequestFailed.refuseIf(alarmStands(), WireError.NO_SPACE);
+    Runnable recheck = () -> RequestFailed.rejectIf(isAlarmActive(), WireError.NO_SPACE);
     return current.isDone()
         ? current.thenRun(recheck)
         : current.thenRunAsync(recheck, loops.current());
@@ -77,7 +77,7 @@ final class Quota {
 
   /// Fails with NOSPACE, and raises the alarm first unless it is active. For a low disk, the disk space monitor raises it.
   CompletableFuture<Void> reject() {
-    if (facts.diskIsLow() || alarmStands()) {
+    if (facts.diskIsLow() || isAlarmActive()) {
       return CompletableFuture.failedFuture(new RequestFailed(WireError.NO_SPACE));
     }
     AlarmRequest alarm =
@@ -88,7 +88,7 @@ final class Quota {
             .build();
     // Like etcd, respond after the alarm is applied, and with NOSPACE even if raising it failed.
     return writes
-        .proposeOwn(RequestKind.ALARM, alarm)
+        .proposeInternal(RequestKind.ALARM, alarm)
         .handle((_, _) -> {
           throw new RequestFailed(WireError.NO_SPACE);
         });
@@ -101,7 +101,7 @@ final class Quota {
 
   /// Reads only the key index.
   private static long storedBytes(ByteString key, KvReads kv) {
-    return kv.cost(RangeQuery.ofKey(key), ReadCost.ANY).bytes();
+    return kv.cost(RangeQuery.ofKey(key), ReadCost.UNLIMITED).bytes();
   }
 
   static long costOf(TxnRequest txn, KvReads kv) {
@@ -133,7 +133,7 @@ final class Quota {
     return quota <= 0 || facts.dbSizeInUseBytes() + cost < quota;
   }
 
-  private boolean alarmStands() {
+  private boolean isAlarmActive() {
     return facts.alarms().stream().anyMatch(alarm -> alarm.getAlarm() == AlarmType.NOSPACE);
   }
 }

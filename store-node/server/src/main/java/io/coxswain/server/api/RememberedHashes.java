@@ -47,10 +47,10 @@ final class RememberedHashes implements Hashes, ServerInterceptor {
     CompletableFuture<HashAnswer> fresh = computed.hashKv(revision);
     return FRESH.get() || facts.featureLevel().isBelow(FeatureLevel.TWO)
         ? fresh
-        : fresh.thenApply(hash -> rememberOrRecall(revision, hash));
+        : fresh.thenApply(hash -> cacheOrLookUp(revision, hash));
   }
 
-  private synchronized HashAnswer rememberOrRecall(long requested, HashAnswer fresh) {
+  private synchronized HashAnswer cacheOrLookUp(long requested, HashAnswer fresh) {
     if (fresh.compactRevision() < fresh.hashRevision()) {
       byRevision.putLast(fresh.hashRevision(), fresh);
       if (byRevision.size() > REMEMBERED_MAX) {

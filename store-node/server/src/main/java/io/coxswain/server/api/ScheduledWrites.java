@@ -43,20 +43,20 @@ final class ScheduledWrites {
     this.clock = clock;
     this.paced = new PacedWrites(facts.pacer(), clock);
     this.scheduler = backend.scheduler();
-    this.waitSeconds = metrics.observe(LimitMetric.WRITE_QUEUE_WAIT);
-    metrics.compute(
+    this.waitSeconds = metrics.histogram(LimitMetric.WRITE_QUEUE_WAIT);
+    metrics.registerCallback(
         LimitMetric.WRITE_QUEUE_LENGTH, () -> scheduler.queueLength() + paced.queueLength());
-    metrics.compute(LimitMetric.PACING_DUTY_CYCLE, facts.pacer()::dutyCycle);
+    metrics.registerCallback(LimitMetric.PACING_DUTY_CYCLE, facts.pacer()::dutyCycle);
   }
 
   /// Runs `propose` on the caller's event loop once the scheduler admits the request.
-  CompletableFuture<Applied> inTurn(
+  CompletableFuture<Applied> schedule(
       MessageLite request, ChunkedCall<?, ?> call, Supplier<CompletableFuture<Applied>> propose) {
-    return inTurn(call.origin().holder(), request, call, propose);
+    return schedule(call.origin().holder(), request, call, propose);
   }
 
   /// Schedules a write that is charged to `holder` instead of the connection's user.
-  CompletableFuture<Applied> inTurn(
+  CompletableFuture<Applied> schedule(
       Holder holder,
       MessageLite request,
       ChunkedCall<?, ?> call,
@@ -64,16 +64,16 @@ final class ScheduledWrites {
     long cost = WriteCost.of(request);
     Supplier<Flow> flow = () -> flowOf(holder, request);
     if (paced.tryPass(holder, cost)) {
-      return inWindow(scheduler.submit(flow, cost), call, propose);
+      return proposeWhenAdmitted(scheduler.submit(flow, cost), call, propose);
     }
     CompletableFuture<Void> allowed = paced.enqueue(holder, flow.get(), cost);
-    timeWait(allowed);
+    recordWaitTime(allowed);
     call.whenEnded(() -> allowed.completeExceptionally(new RequestFailed(WireError.TIMEOUT)));
     return allowed.thenComposeAsync(
-        _ -> inWindow(scheduler.submit(flow, cost), call, propose), loops.current());
+        _ -> proposeWhenAdmitted(scheduler.submit(flow, cost), call, propose), loops.current());
   }
 
-  private CompletableFuture<Applied> inWindow(
+  private CompletableFuture<Applied> proposeWhenAdmitted(
       WriteScheduler.Ticket ticket,
       ChunkedCall<?, ?> call,
       Supplier<CompletableFuture<Applied>> propose) {
@@ -86,7 +86,7 @@ final class ScheduledWrites {
         applied = CompletableFuture.failedFuture(rejected);
       }
     } else {
-      timeWait(admitted);
+      recordWaitTime(admitted);
       call.whenEnded(ticket::cancel);
       applied = admitted.thenComposeAsync(_ -> propose.get(), loops.current());
     }
@@ -94,9 +94,9 @@ final class ScheduledWrites {
     return applied;
   }
 
-  private void timeWait(CompletableFuture<Void> turn) {
+  private void recordWaitTime(CompletableFuture<Void> admitted) {
     long since = clock.nanoTime();
-    var _ = turn.whenComplete((_, _) -> waitSeconds.accept((clock.nanoTime() - since) / 1e9));
+    var _ = admitted.whenComplete((_, _) -> waitSeconds.accept((clock.nanoTime() - since) / 1e9));
   }
 
   void releasePaced() {

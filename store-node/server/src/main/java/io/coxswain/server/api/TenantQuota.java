@@ -55,25 +55,25 @@ final class TenantQuota {
     }
     List<TenantExcess> excesses = excesses(caller, request);
     if (!TenantExcess.anyEnforced(excesses)) {
-      decide(excesses);
+      countAndEnforce(excesses);
       return ADMITTED;
     }
     // This member may not have applied a deletion or a higher limit that the client has seen.
     return reads
         .linearizable()
-        .thenRunAsync(() -> decide(excesses(caller, request)), loops.current());
+        .thenRunAsync(() -> countAndEnforce(excesses(caller, request)), loops.current());
   }
 
   /// Counts the excesses, and rejects the write if one is enforced. For a write that will be
   /// proposed, only key memory is counted here: the applier counts the other resources.
-  private void decide(List<TenantExcess> excesses) {
+  private void countAndEnforce(List<TenantExcess> excesses) {
     boolean rejected = TenantExcess.anyEnforced(excesses);
     for (TenantExcess excess : excesses) {
       if (rejected || excess.resource() == TenantResource.KEY_MEMORY) {
         facts.tenantMeters().countExceeded(excess);
       }
     }
-    RequestFailed.refuseIf(rejected, WireError.NO_SPACE);
+    RequestFailed.rejectIf(rejected, WireError.NO_SPACE);
   }
 
   private List<TenantExcess> excesses(CallerIdentity caller, MessageLite request) {
@@ -81,11 +81,11 @@ final class TenantQuota {
     return switch (request) {
       case PutRequest put -> {
         TenantDemand demand = new TenantDemand(space, put);
-        yield withKeyMemory(demand.excesses(), space, () -> demand);
+        yield withKeyMemory(demand.exceededLimits(), space, () -> demand);
       }
       case TxnRequest txn ->
           withKeyMemory(
-              inEveryBranch(space, txn),
+              unavoidableExcesses(space, txn),
               space,
               () -> new TenantDemand(space, putsOf(txn).toList()));
       case LeaseGrantRequest _ ->
@@ -94,19 +94,19 @@ final class TenantQuota {
     };
   }
 
-  private static List<TenantExcess> inEveryBranch(TenantSpace space, TxnRequest txn) {
+  private static List<TenantExcess> unavoidableExcesses(TenantSpace space, TxnRequest txn) {
     boolean mayPass =
         txn.getCompareCount() > 0
-            && !TenantExcess.anyEnforced(inBranch(space, txn.getFailureList()));
-    return mayPass ? List.of() : inBranch(space, txn.getSuccessList());
+            && !TenantExcess.anyEnforced(branchExcesses(space, txn.getFailureList()));
+    return mayPass ? List.of() : branchExcesses(space, txn.getSuccessList());
   }
 
   /// Skips a branch with a nested transaction, which may delete enough keys to stay within the
   /// limit.
-  private static List<TenantExcess> inBranch(TenantSpace space, List<RequestOp> branch) {
+  private static List<TenantExcess> branchExcesses(TenantSpace space, List<RequestOp> branch) {
     return branch.stream().anyMatch(RequestOp::hasRequestTxn)
         ? List.of()
-        : new TenantDemand(space, branch).excesses();
+        : new TenantDemand(space, branch).exceededLimits();
   }
 
   /// Adds the key memory excesses. Members differ in memory, so this check cannot run at apply
@@ -114,7 +114,7 @@ final class TenantQuota {
   private List<TenantExcess> withKeyMemory(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);
-    long free = size - memory.taken(Share.KEY_INDEX);
+    long free = size - memory.used(Share.KEY_INDEX);
     if (free > size / INDEX_RESERVE_DIVISOR) {
       return excesses;
     }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// Implements `coxswain.admin.v1.Usage`. It also intercepts the calls to etcd's services in order
 /// to sample them, and passes them on unchanged while no sample is running.
 final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterceptor {
-  private static final int AT_ONCE = 4;
+  private static final int CONCURRENT_MAX = 4;
   private static final int MILLIS_MAX = 60_000;
   private static final int KEYS_PER_STEP = 1000;
 
@@ -49,10 +49,10 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   private final Replies replies;
   private final Clock clock;
   private final List<Running> running = new CopyOnWriteArrayList<>();
-  private final Semaphore samples = new Semaphore(AT_ONCE);
-  private final Semaphore measurements = new Semaphore(AT_ONCE);
+  private final Semaphore samples = new Semaphore(CONCURRENT_MAX);
+  private final Semaphore measurements = new Semaphore(CONCURRENT_MAX);
 
-  private record Running(TrafficSample sample, long endNanos, CompletableFuture<Void> over) {}
+  private record Running(TrafficSample sample, long endNanos, CompletableFuture<Void> finished) {}
 
   UsageService(ApiBackend backend, Access access, Replies replies, Clock clock) {
     this.kv = backend.kv();
@@ -70,7 +70,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
     }
     SampledCall<Q, R> sampled =
         new SampledCall<>(call, user(), running.stream().map(Running::sample).toList());
-    return sampled.listening(next.startCall(sampled, headers));
+    return sampled.wrapListener(next.startCall(sampled, headers));
   }
 
   private String user() {
@@ -84,7 +84,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   @Override
   public void sampleTraffic(
       SampleTrafficRequest request, StreamObserver<SampleTrafficResponse> client) {
-    answer(client, samples, () -> sample(request));
+    respond(client, samples, () -> sample(request));
   }
 
   private CompletableFuture<SampleTrafficResponse> sample(SampleTrafficRequest request) {
@@ -94,10 +94,11 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
     }
     long began = clock.nanoTime();
     TrafficSample sample = new TrafficSample(new Prefixes(request.getDepth()));
-    CompletableFuture<Void> over = new CompletableFuture<>();
+    CompletableFuture<Void> finished = new CompletableFuture<>();
     running.add(
-        new Running(sample, began + TimeUnit.MILLISECONDS.toNanos(request.getMillis()), over));
-    return over.thenCompose(_ -> watches.visit(sample::watcher))
+        new Running(sample, began + TimeUnit.MILLISECONDS.toNanos(request.getMillis()), finished));
+    return finished
+        .thenCompose(_ -> watches.visit(sample::recordWatcher))
         .thenApplyAsync(
             _ ->
                 SampleTrafficResponse.newBuilder()
@@ -111,14 +112,14 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   void tick() {
     for (Running sample : List.copyOf(running)) {
       if (clock.nanoTime() - sample.endNanos() >= 0 && running.remove(sample)) {
-        sample.over().complete(null);
+        sample.finished().complete(null);
       }
     }
   }
 
   @Override
   public void measureKeys(MeasureKeysRequest request, StreamObserver<MeasureKeysResponse> client) {
-    answer(
+    respond(
         client,
         measurements,
         () -> {
@@ -143,7 +144,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
 
     void step() {
       try {
-        if (kv.visitSizes(last, this::sees)) {
+        if (kv.visitSizes(last, this::visitKey)) {
           done.complete(sizes.finish());
         } else {
           loop.execute(this::step);
@@ -153,7 +154,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
       }
     }
 
-    private boolean sees(ByteString key, int bytes) {
+    private boolean visitKey(ByteString key, int bytes) {
       sizes.add(key, bytes);
       last = key;
       return ++seen % KEYS_PER_STEP != 0;
@@ -161,19 +162,19 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   }
 
   /// @param work throws [IllegalArgumentException] for a request that is out of bounds
-  private <R> void answer(
-      StreamObserver<R> client, Semaphore turns, Supplier<CompletableFuture<R>> work) {
-    if (!turns.tryAcquire()) {
+  private <R> void respond(
+      StreamObserver<R> client, Semaphore permits, Supplier<CompletableFuture<R>> work) {
+    if (!permits.tryAcquire()) {
       client.onError(WireError.TOO_MANY_REQUESTS.status().asRuntimeException());
       return;
     }
     try {
       replies.reply(
-          client, work.get().whenComplete((_, _) -> turns.release()), Function.identity());
-    } catch (IllegalArgumentException unsound) {
-      turns.release();
+          client, work.get().whenComplete((_, _) -> permits.release()), Function.identity());
+    } catch (IllegalArgumentException invalid) {
+      permits.release();
       client.onError(
-          Status.INVALID_ARGUMENT.withDescription(unsound.getMessage()).asRuntimeException());
+          Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asRuntimeException());
     }
   }
 }

@@ -84,7 +84,7 @@ final class WritePipeline {
     } catch (RequestFailed invalid) {
       // etcd reports a full store before an invalid request. With authentication enabled, only an
       // authorized caller may raise the alarm, so the invalid request comes first.
-      if (access.isOpen() && quota.isExceededBy(write.storedBytes)) {
+      if (access.isAuthDisabled() && quota.isExceededBy(write.storedBytes)) {
         return quota.reject();
       }
       throw invalid;
@@ -92,7 +92,7 @@ final class WritePipeline {
   }
 
   private CompletableFuture<Void> authorize(Write write) {
-    return access.isOpen()
+    return access.isAuthDisabled()
         ? PASSED
         : access.ifAllowed(write.caller, write::authorize, () -> PASSED);
   }
@@ -114,7 +114,7 @@ final class WritePipeline {
 
   private CompletableFuture<Applied> propose(Write write) {
     CompletableFuture<Applied> applied =
-        scheduled.inTurn(
+        scheduled.schedule(
             write.request,
             write.call,
             () ->
@@ -122,7 +122,7 @@ final class WritePipeline {
                     write.caller, write.kind, write.request, write.call.claim()));
     ResponsePermit permit = write.permit;
     // From here on the client must read its response, or it loses the permit.
-    return permit == null ? applied : applied.whenComplete((_, _) -> permit.step(0));
+    return permit == null ? applied : applied.whenComplete((_, _) -> permit.recordProgress(0));
   }
 
   /// A write on its way through the steps. It is created in the handler, where the caller and the call are current.
@@ -152,9 +152,9 @@ final class WritePipeline {
 
     void authorize(AccessRules rules, Caller known) {
       if (request instanceof TxnRequest txn) {
-        authorizationNanos = rules.requireTxn(known, txn);
+        authorizationNanos = rules.authorizeTxn(known, txn);
       } else {
-        rules.require(known, request);
+        rules.authorize(known, request);
       }
     }
   }

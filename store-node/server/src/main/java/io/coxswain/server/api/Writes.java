@@ -56,8 +56,8 @@ final class Writes {
   private CompletableFuture<Applied> propose(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     return RequestFailed.attempt(() -> {
-      RequestChecks.size(request, maxRequestBytes);
-      return access.ifAllowed(caller, request, () -> timed(caller, kind, request, claim));
+      RequestChecks.checkSize(request, maxRequestBytes);
+      return access.ifAllowed(caller, request, () -> proposeTimed(caller, kind, request, claim));
     });
   }
 
@@ -66,24 +66,24 @@ final class Writes {
   /// @throws RequestFailed if the request is too large, or the caller's token has become invalid
   CompletableFuture<Applied> proposeAuthorized(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
-    RequestChecks.size(request, maxRequestBytes);
-    return timed(caller, kind, request, claim);
+    RequestChecks.checkSize(request, maxRequestBytes);
+    return proposeTimed(caller, kind, request, claim);
   }
 
-  private CompletableFuture<Applied> timed(
+  private CompletableFuture<Applied> proposeTimed(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     CompletableFuture<Applied> result =
-        times.of(
+        times.time(
             kind.etcdName(),
             () ->
-                access.proposing(caller, known -> proposals.propose(known, kind, request, claim)));
-    return role.get().isPrimary() ? result : result.exceptionallyCompose(this::explain);
+                access.proposeAs(caller, known -> proposals.propose(known, kind, request, claim)));
+    return role.get().isPrimary() ? result : result.exceptionallyCompose(this::translateRoleError);
   }
 
   /// Replaces `NOT_CAPABLE` with the error for the cluster's role. The role is not checked before
   /// proposing, because this member may not have applied a promotion yet.
-  private CompletableFuture<Applied> explain(Throwable failure) {
-    if (Causes.of(failure) instanceof RequestFailed failed
+  private CompletableFuture<Applied> translateRoleError(Throwable failure) {
+    if (Causes.unwrap(failure) instanceof RequestFailed failed
         && failed.error() == WireError.NOT_CAPABLE) {
       role.get().requirePrimary();
     }
@@ -91,7 +91,7 @@ final class Writes {
   }
 
   /// Proposes a request on behalf of this member, without authorization.
-  CompletableFuture<Applied> proposeOwn(RequestKind kind, MessageLite request) {
+  CompletableFuture<Applied> proposeInternal(RequestKind kind, MessageLite request) {
     return RequestFailed.attempt(() -> proposals.propose(kind, request));
   }
 }

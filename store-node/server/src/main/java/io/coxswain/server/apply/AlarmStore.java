@@ -21,21 +21,21 @@ public final class AlarmStore {
       Comparator.comparingInt(AlarmMember::getAlarmValue)
           .thenComparing(AlarmMember::getMemberID, Long::compareUnsigned);
 
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] EMPTY = new byte[0];
 
   private final TreeSet<AlarmMember> alarms = new TreeSet<>(ORDER);
   private volatile List<AlarmMember> raised = List.of();
 
   static AlarmStore load(StateStore.View view) throws IOException {
-    AlarmStore book = new AlarmStore();
-    try (StateStore.Cursor cursor = view.scan(Family.ALARM, NOTHING, Optional.empty())) {
+    AlarmStore store = new AlarmStore();
+    try (StateStore.Cursor cursor = view.scan(Family.ALARM, EMPTY, Optional.empty())) {
       while (cursor.next()) {
         ByteBuffer key = ByteBuffer.wrap(cursor.key());
-        book.alarms.add(alarm(key.getLong(), AlarmType.forNumber(key.getInt())));
+        store.alarms.add(alarm(key.getLong(), AlarmType.forNumber(key.getInt())));
       }
     }
-    book.raised = List.copyOf(book.alarms);
-    return book;
+    store.raised = List.copyOf(store.alarms);
+    return store;
   }
 
   /// Returns all active alarms, sorted by type and member ID.
@@ -54,41 +54,41 @@ public final class AlarmStore {
 
   /// Lists, activates or deactivates alarms, as etcd does. Listing filters by type only. Activating
   /// is idempotent. Deactivating an inactive alarm returns an empty response.
-  AlarmResponse carryOut(AlarmRequest request, StateStore.Batch batch) {
+  AlarmResponse apply(AlarmRequest request, StateStore.Batch batch) {
     if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
       return AlarmResponse
           .getDefaultInstance(); // An unknown type is never active. etcd crashes on activating one.
     }
-    List<AlarmMember> answer = new ArrayList<>();
-    AlarmMember named = alarm(request.getMemberID(), request.getAlarm());
+    List<AlarmMember> result = new ArrayList<>();
+    AlarmMember requested = alarm(request.getMemberID(), request.getAlarm());
     switch (request.getAction()) {
       case GET ->
           raised.stream()
               .filter(alarm ->
                   request.getAlarm() == AlarmType.NONE || alarm.getAlarm() == request.getAlarm())
-              .forEach(answer::add);
+              .forEach(result::add);
       case ACTIVATE -> {
         if (request.getAlarm() != AlarmType.NONE) {
-          alarms.add(named);
-          put(batch, named);
-          answer.add(named);
+          alarms.add(requested);
+          put(batch, requested);
+          result.add(requested);
         }
       }
       case DEACTIVATE -> {
-        if (alarms.remove(named)) {
-          batch.delete(Family.ALARM, keyOf(named));
-          answer.add(named);
+        if (alarms.remove(requested)) {
+          batch.delete(Family.ALARM, keyOf(requested));
+          result.add(requested);
         }
       }
       case UNRECOGNIZED -> {}
     }
     raised = List.copyOf(alarms);
-    return AlarmResponse.newBuilder().addAllAlarms(answer).build();
+    return AlarmResponse.newBuilder().addAllAlarms(result).build();
   }
 
   /// Raises an alarm in a store that is not open yet.
   public static void put(StateStore.Batch batch, AlarmMember alarm) {
-    batch.put(Family.ALARM, keyOf(alarm), NOTHING);
+    batch.put(Family.ALARM, keyOf(alarm), EMPTY);
   }
 
   private static AlarmMember alarm(long memberId, AlarmType type) {

@@ -33,7 +33,7 @@ public final class ApplyMetrics implements ApplyObserver {
 
   /// How long after startup a slow apply is logged only at debug level. Applying is slow then on
   /// any disk, because of class loading, JIT warm-up and the replay of the WAL in large groups.
-  private static final Duration COLD = Duration.ofSeconds(30);
+  private static final Duration WARM_UP = Duration.ofSeconds(30);
 
   private final Count puts;
   private final Count deletes;
@@ -42,47 +42,47 @@ public final class ApplyMetrics implements ApplyObserver {
   private final Count revoked;
   private final Count slow;
   private final DoubleConsumer ttls;
-  private final Duration slowFrom;
+  private final Duration slowThreshold;
   private final Clock clock;
   private final long warmAtNanos;
 
-  /// @param slowFrom `--warning-apply-duration`
-  public ApplyMetrics(Metrics metrics, Duration slowFrom, Clock clock) {
+  /// @param slowThreshold `--warning-apply-duration`
+  public ApplyMetrics(Metrics metrics, Duration slowThreshold, Clock clock) {
     this.clock = clock;
-    this.warmAtNanos = clock.nanoTime() + COLD.toNanos();
-    this.puts = metrics.count(PUTS);
-    this.deletes = metrics.count(DELETES);
-    this.txns = metrics.count(TXNS);
-    this.granted = metrics.count(LEASES_GRANTED);
-    this.revoked = metrics.count(LEASES_REVOKED);
-    this.slow = metrics.count(SLOW_APPLY);
-    this.ttls = metrics.observe(LEASE_TTL);
-    this.slowFrom = slowFrom;
+    this.warmAtNanos = clock.nanoTime() + WARM_UP.toNanos();
+    this.puts = metrics.counter(PUTS);
+    this.deletes = metrics.counter(DELETES);
+    this.txns = metrics.counter(TXNS);
+    this.granted = metrics.counter(LEASES_GRANTED);
+    this.revoked = metrics.counter(LEASES_REVOKED);
+    this.slow = metrics.counter(SLOW_APPLY);
+    this.ttls = metrics.histogram(LEASE_TTL);
+    this.slowThreshold = slowThreshold;
   }
 
   @Override
-  public void applied(List<Entry> group, List<Outcome> outcomes, long nanos) {
+  public void onApplied(List<Entry> group, List<Outcome> outcomes, long nanos) {
     for (Outcome outcome : outcomes) {
       if (outcome instanceof Outcome.Answered answered) {
-        count(answered.answer().response());
+        count(answered.result().response());
       }
     }
-    if (nanos > slowFrom.toNanos()) {
+    if (nanos > slowThreshold.toNanos()) {
       slow.increment();
       LOG.atLevel(clock.nanoTime() - warmAtNanos < 0 ? Level.DEBUG : Level.WARN)
           .addKeyValue("took-ms", Duration.ofNanos(nanos).toMillis())
-          .addKeyValue("expected-ms", slowFrom.toMillis())
+          .addKeyValue("expected-ms", slowThreshold.toMillis())
           .addKeyValue("entries", outcomes.size())
           .log("applying entries took too long; the data disk may be slow");
     }
   }
 
-  private void count(MessageLite answer) {
-    switch (answer) {
+  private void count(MessageLite response) {
+    switch (response) {
       case PutResponse _ -> puts.increment();
       case DeleteRangeResponse _ -> deletes.increment();
       case TxnResponse txn -> {
-        if (operations(txn) > 1) {
+        if (countOperations(txn) > 1) {
           txns.increment();
         }
       }
@@ -96,14 +96,14 @@ public final class ApplyMetrics implements ApplyObserver {
   }
 
   /// Counts the puts and deletes of a transaction, and returns its total number of operations.
-  private int operations(TxnResponse txn) {
+  private int countOperations(TxnResponse txn) {
     int operations = 0;
     for (ResponseOp operation : txn.getResponsesList()) {
       operations++;
       switch (operation.getResponseCase()) {
         case RESPONSE_PUT -> puts.increment();
         case RESPONSE_DELETE_RANGE -> deletes.increment();
-        case RESPONSE_TXN -> operations += operations(operation.getResponseTxn()) - 1;
+        case RESPONSE_TXN -> operations += countOperations(operation.getResponseTxn()) - 1;
         case RESPONSE_RANGE, RESPONSE_NOT_SET -> {}
       }
     }

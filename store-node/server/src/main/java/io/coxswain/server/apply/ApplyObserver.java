@@ -7,5 +7,5 @@ import java.util.List;
 public interface ApplyObserver {
   /// @param outcomes one for each entry of the group
   /// @param nanos how long applying the group took, commit included
-  void applied(List<Entry> group, List<Outcome> outcomes, long nanos);
+  void onApplied(List<Entry> group, List<Outcome> outcomes, long nanos);
 }

@@ -11,7 +11,7 @@ record AuthGate(AccessRules rules, Executor next) implements Executor {
   @Override
   public Result execute(Command command, Group group) {
     try {
-      rules.require(group.caller(), command.request());
+      rules.authorize(group.caller(), command.request());
     } catch (RequestFailed refused) {
       return new Result.Refused(refused.error());
     }

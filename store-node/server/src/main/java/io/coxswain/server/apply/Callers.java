@@ -5,8 +5,8 @@ import io.coxswain.server.txn.AnswerSpace;
 /// The clients that wait for this member to apply their requests.
 ///
 /// @param waiting identifies the requests that a client waits for
-/// @param answerBytesMax the size limit of one response
-public record Callers(Waiting waiting, long answerBytesMax) {
+/// @param responseBytesMax the size limit of one response
+public record Callers(Waiting waiting, long responseBytesMax) {
   /// Treats every request as awaited, and does not limit the response size.
   public static final Callers ALL = new Callers((_, _) -> true, Long.MAX_VALUE);
 
@@ -18,12 +18,12 @@ public record Callers(Waiting waiting, long answerBytesMax) {
 
     /// Reports that a potentially slow request is being applied. Its client then waits for the
     /// result instead of timing out.
-    default void takesLong(long proposer, long requestId) {}
+    default void markLongRunning(long proposer, long requestId) {}
   }
 
-  AnswerSpace answerTo(Request request) {
+  AnswerSpace responseSpaceFor(Request request) {
     return waiting.isWaiting(request.proposer(), request.requestId())
-        ? AnswerSpace.of(answerBytesMax)
+        ? AnswerSpace.of(responseBytesMax)
         : AnswerSpace.NONE;
   }
 }

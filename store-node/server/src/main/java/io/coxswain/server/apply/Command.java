@@ -89,7 +89,7 @@ sealed interface Command {
   ///
   /// @param entries the decoded entries, if `request` is a replay
   record Standby(StandbyChange request, List<PrimaryEntry> entries) implements Command {
-    Stream<Command> replayed() {
+    Stream<Command> replayedCommands() {
       return entries.stream()
           .flatMap(entry ->
               entry instanceof PrimaryEntry.Change(Request change)

@@ -63,7 +63,7 @@ public final class EtcdLogTranslator {
       RequestHeader.newBuilder().setCoxswainOwn(true).build();
 
   /// A caller who is authenticated and has no permissions.
-  private static final RequestHeader POWERLESS =
+  private static final RequestHeader NO_PERMISSIONS =
       RequestHeader.newBuilder().setAuthRevision(1).build();
 
   private final StateStore store;
@@ -92,7 +92,7 @@ public final class EtcdLogTranslator {
   /// Converts a lease from etcd's database to the form that applying its translated entries gives.
   public static Lease translate(Lease lease) {
     return lease.toBuilder()
-        .setTTL(Math.max(lease.getTTL(), LeaseCommands.ttlSecondsMinBeforeTiming()))
+        .setTTL(Math.max(lease.getTTL(), LeaseCommands.defaultTtlSecondsMin()))
         .clearRemainingTTL()
         .build();
   }
@@ -115,15 +115,17 @@ public final class EtcdLogTranslator {
           case Payload.Membership change ->
               membership.apply(change.change(), index) ? change : new Payload.Empty();
           case Payload.Command(Bytes bytes) ->
-              request(bytes, index).map(EtcdLogTranslator::encode).orElseGet(Payload.Empty::new);
+              translateRequest(bytes, index)
+                  .map(EtcdLogTranslator::encode)
+                  .orElseGet(Payload.Empty::new);
           case Payload.Retiming _ -> throw unsupported(index);
         };
     return new Entry(entry.term(), index, payload);
   }
 
-  private Optional<InternalRaftRequest.Builder> request(Bytes bytes, long index) {
+  private Optional<InternalRaftRequest.Builder> translateRequest(Bytes bytes, long index) {
     if (isV2(bytes)) {
-      return v2Request(bytes, index);
+      return translateV2Request(bytes, index);
     }
     InternalRaftRequest request = Request.parse(bytes, index);
     if (!request.getUnknownFields().asMap().isEmpty()) {
@@ -150,11 +152,11 @@ public final class EtcdLogTranslator {
       case Command.RevokeLease _ -> {
         if (isRoot(decoded.caller())) {
           known.setHeader(UNCHECKED);
-        } else if (!decoded.caller().isKnown()) {
-          known.setHeader(POWERLESS);
+        } else if (!decoded.caller().isAuthenticated()) {
+          known.setHeader(NO_PERMISSIONS);
         }
       }
-      case Command.ChangeAuth(_, var change) -> follow(decoded.caller(), change, index);
+      case Command.ChangeAuth(_, var change) -> applyAuthChange(decoded.caller(), change, index);
       case Command.CheckpointLeases _,
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
@@ -176,10 +178,10 @@ public final class EtcdLogTranslator {
     }
   }
 
-  private void follow(Caller caller, MessageLite change, long index) {
+  private void applyAuthChange(Caller caller, MessageLite change, long index) {
     try (StateStore.Batch discarded = store.newBatch()) {
       rules.requireRoot(caller);
-      var _ = auth.carryOut(change, index, discarded);
+      var _ = auth.apply(change, index, discarded);
     } catch (RequestFailed _) {
       // The state machine will reject it too.
     }
@@ -189,7 +191,7 @@ public final class EtcdLogTranslator {
     return PayloadCodec.hasField(bytes.unwrap(), V2_METHOD);
   }
 
-  private static Optional<InternalRaftRequest.Builder> v2Request(Bytes bytes, long index) {
+  private static Optional<InternalRaftRequest.Builder> translateV2Request(Bytes bytes, long index) {
     UnknownFieldSet fields;
     try {
       fields = UnknownFieldSet.parseFrom(bytes.unwrap());

@@ -22,9 +22,9 @@ final class ForeignRequests {
   static void validate(Command command, String entry) {
     try {
       switch (command) {
-        case Command.Put(var request) -> RequestChecks.put(request);
-        case Command.DeleteRange(var request) -> RequestChecks.deleteRange(request);
-        case Command.Txn(var request) -> RequestChecks.importedTxn(request);
+        case Command.Put(var request) -> RequestChecks.checkPut(request);
+        case Command.DeleteRange(var request) -> RequestChecks.checkDeleteRange(request);
+        case Command.Txn(var request) -> RequestChecks.checkImportedTxn(request);
         default -> {} // Other kinds of request are validated when they are applied.
       }
     } catch (RequestFailed invalid) {
@@ -47,30 +47,30 @@ final class ForeignRequests {
 
   private static boolean mayDeleteMany(TxnRequest txn) {
     return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-        .anyMatch(one ->
-            one.hasRequestTxn()
-                ? mayDeleteMany(one.getRequestTxn())
-                : !one.getRequestDeleteRange().getRangeEnd().isEmpty());
+        .anyMatch(operation ->
+            operation.hasRequestTxn()
+                ? mayDeleteMany(operation.getRequestTxn())
+                : !operation.getRequestDeleteRange().getRangeEnd().isEmpty());
   }
 
   /// Returns the source cluster's alarms after one of its alarm requests.
   static Set<AlarmMember> alarmsAfter(List<AlarmMember> before, AlarmRequest request) {
-    AlarmMember named =
+    AlarmMember requested =
         AlarmMember.newBuilder()
             .setMemberID(request.getMemberID())
             .setAlarmValue(request.getAlarmValue())
             .build();
     Set<AlarmMember> alarms = new LinkedHashSet<>(before);
     switch (request.getAction()) {
-      case ACTIVATE -> alarms.add(named);
-      case DEACTIVATE -> alarms.remove(named);
+      case ACTIVATE -> alarms.add(requested);
+      case DEACTIVATE -> alarms.remove(requested);
       case GET, UNRECOGNIZED -> {}
     }
     return alarms;
   }
 
   /// Wraps `next` to reject the requests that the source cluster rejected because of its alarms.
-  static Executor underAlarms(Supplier<List<AlarmMember>> alarms, Executor next) {
+  static Executor withAlarmGates(Supplier<List<AlarmMember>> alarms, Executor next) {
     Predicate<AlarmType> raised =
         type -> alarms.get().stream().anyMatch(alarm -> alarm.getAlarm() == type);
     return new CorruptGate(raised, new NoSpaceGate(raised, next));

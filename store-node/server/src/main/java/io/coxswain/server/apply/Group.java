@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// only bound on their memory: it counts the bytes that the entries change and read (decision 084).
 ///
 /// A group is usually one write batch. If an entry changes much more data than its own size,
-/// [#records()] is written early, in chunks. [#batch()] is always written last, with the applied
+/// [#undoableBatch()] is written early, in chunks. [#batch()] is always written last, with the applied
 /// index.
 final class Group implements AutoCloseable {
   /// A group accepts no further entry once it has changed or read this many bytes.
@@ -30,12 +30,12 @@ final class Group implements AutoCloseable {
   private final StateStore store;
   private final DeferredWrites deferred = new DeferredWrites();
   private List<AppliedRevision> revisions = new ArrayList<>();
-  private StateStore.@Nullable Batch records;
-  private AnswerSpace answer = AnswerSpace.NONE;
+  private StateStore.@Nullable Batch undoableBatch;
+  private AnswerSpace responseSpace = AnswerSpace.NONE;
   private Caller caller = Caller.MEMBER;
-  private Runnable onFirstPiece = () -> {};
+  private Runnable onFirstChunk = () -> {};
   private long index;
-  private boolean inPieces;
+  private boolean chunked;
   private long lastRevision;
 
   /// The revision of the group's first change; `Long.MAX_VALUE` before it.
@@ -45,9 +45,9 @@ final class Group implements AutoCloseable {
   private long bytes;
 
   /// The size of the current entry's changes since the last chunk was written.
-  private long pieceBytes;
+  private long chunkBytes;
 
-  private long pieceBytesMax;
+  private long chunkBytesMax;
 
   /// @param index the applied index before the group
   Group(StateStore store, long index) {
@@ -63,11 +63,11 @@ final class Group implements AutoCloseable {
   /// Returns the batch for writes that crash recovery can undo, and that may therefore be written
   /// early. They take effect before those of [#batch()]. Each chunk replaces this batch, so do not
   /// keep a reference.
-  StateStore.Batch records() {
-    StateStore.Batch open = records;
+  StateStore.Batch undoableBatch() {
+    StateStore.Batch open = undoableBatch;
     if (open == null) {
       open = store.newBatch();
-      records = open;
+      undoableBatch = open;
     }
     return open;
   }
@@ -75,27 +75,27 @@ final class Group implements AutoCloseable {
   /// Starts the next entry. Its size is added to the chunk limit, as it is already in memory.
   void begin(Entry entry) {
     index = entry.index();
-    pieceBytes = 0;
-    pieceBytesMax = KvWrites.PIECE_BYTES + entry.sizeBytes();
+    chunkBytes = 0;
+    chunkBytesMax = KvWrites.CHUNK_BYTES + entry.sizeBytes();
   }
 
   /// Starts a request of the current entry.
   ///
-  /// @param asking the caller to authorize
-  void begin(Caller asking, AnswerSpace space) {
-    caller = asking;
-    answer = space;
+  /// @param requester the caller to authorize
+  void begin(Caller requester, AnswerSpace space) {
+    caller = requester;
+    responseSpace = space;
   }
 
   /// Sets a callback that runs before the first chunk of the current entry is written.
-  void onFirstPiece(Runnable action) {
-    onFirstPiece = action;
+  void onFirstChunk(Runnable action) {
+    onFirstChunk = action;
   }
 
   /// Ends the current entry, and adds the size of its response to the group's size.
   void end() {
-    bytes += answer.takenBytes();
-    answer = AnswerSpace.NONE;
+    bytes += responseSpace.reservedBytes();
+    responseSpace = AnswerSpace.NONE;
   }
 
   /// Returns the caller of the current request.
@@ -109,93 +109,93 @@ final class Group implements AutoCloseable {
   }
 
   /// Returns the memory budget for the response to the current request.
-  AnswerSpace answer() {
-    return answer;
+  AnswerSpace responseSpace() {
+    return responseSpace;
   }
 
   /// Whether a client of this member waits for the current request.
   boolean isAwaited() {
-    return !answer.equals(AnswerSpace.NONE);
+    return !responseSpace.equals(AnswerSpace.NONE);
   }
 
   /// Whether the group must end with the current entry.
   boolean isFull() {
-    return inPieces || bytes >= BYTES_MAX;
+    return chunked || bytes >= BYTES_MAX;
   }
 
   /// Whether a revision was in the store before the group began.
-  boolean follows(long revision) {
+  boolean startsAfter(long revision) {
     return revision < firstRevision;
   }
 
   /// Records the changes of one transaction for the watchers. The list may be empty.
   ///
   /// @param revision the store's revision after the transaction
-  void changed(long revision, List<Change> changes) {
+  void recordChanges(long revision, List<Change> changes) {
     lastRevision = revision;
-    if (!changes.isEmpty() && !inPieces) {
+    if (!changes.isEmpty() && !chunked) {
       revisions.add(new AppliedRevision(revision, changes));
     }
   }
 
   /// Records a revision bump. As after a chunked write, the group ends and the watchers catch up
   /// from the MVCC history.
-  void skippedTo(long revision) {
+  void recordRevisionBump(long revision) {
     lastRevision = revision;
-    inPieces = true;
+    chunked = true;
   }
 
   /// Returns the number of changes, excluding those written in chunks.
-  int changes() {
+  int changeCount() {
     return revisions.stream().mapToInt(revision -> revision.changes().size()).sum();
   }
 
   /// Returns the chunk writer for one transaction.
   ///
-  /// @param beforePiece called with the transaction's changes in each chunk, before it is written
-  PieceWriter pieces(Consumer<List<Change>> beforePiece) {
+  /// @param beforeChunk called with the transaction's changes in each chunk, before it is written
+  PieceWriter chunkWriter(Consumer<List<Change>> beforeChunk) {
     return new PieceWriter() {
       @Override
       public void count(Change change) {
         firstRevision = Math.min(firstRevision, change.keyValue().getModRevision());
         bytes += change.unwrittenBytes();
-        pieceBytes += change.unwrittenBytes();
+        chunkBytes += change.unwrittenBytes();
       }
 
       @Override
       public boolean isFull() {
-        return pieceBytes >= pieceBytesMax;
+        return chunkBytes >= chunkBytesMax;
       }
 
       @Override
       public StateStore.Batch write(List<Change> changes) {
-        beforePiece.accept(changes);
-        writePiece();
-        return records();
+        beforeChunk.accept(changes);
+        writeChunk();
+        return undoableBatch();
       }
     };
   }
 
-  private void writePiece() {
-    if (!inPieces) {
-      inPieces = true;
+  private void writeChunk() {
+    if (!chunked) {
+      chunked = true;
       revisions.clear();
-      onFirstPiece.run();
+      onFirstChunk.run();
     }
-    pieceBytes = 0;
-    writeRecords();
+    chunkBytes = 0;
+    writeUndoableBatch();
   }
 
   /// Writes all pending writes in one batch.
   void write() {
-    deferred.moveTo(records());
-    writeRecords();
+    deferred.moveTo(undoableBatch());
+    writeUndoableBatch();
     firstRevision = Long.MAX_VALUE;
   }
 
-  private void writeRecords() {
-    try (StateStore.Batch full = records()) {
-      records = null;
+  private void writeUndoableBatch() {
+    try (StateStore.Batch full = undoableBatch()) {
+      undoableBatch = null;
       store.write(full);
     } catch (IOException failed) {
       throw new StoreFault(
@@ -210,20 +210,20 @@ final class Group implements AutoCloseable {
 
   /// Passes the recorded revisions to the watchers and clears them. After a chunked write, the
   /// watchers read the changes from the MVCC history instead.
-  void feed(WatchFeed watchers) {
-    if (inPieces) {
-      watchers.restarted(lastRevision);
-      inPieces = false;
+  void notifyWatchers(WatchFeed watchers) {
+    if (chunked) {
+      watchers.restartAt(lastRevision);
+      chunked = false;
     } else {
-      watchers.applied(revisions);
+      watchers.onApplied(revisions);
     }
     revisions = new ArrayList<>();
   }
 
   @Override
   public void close() {
-    if (records != null) {
-      records.close();
+    if (undoableBatch != null) {
+      undoableBatch.close();
     }
   }
 }

@@ -25,7 +25,7 @@ public final class ImportGate implements Executor {
   private static final byte[] KEY = "import".getBytes(US_ASCII);
 
   private final Executor next;
-  private final Executor asInEtcd;
+  private final Executor importExecutor;
   private final LeaseStore leases;
   private final KeyCommands keys;
   private ImportState state;
@@ -35,7 +35,7 @@ public final class ImportGate implements Executor {
     this.leases = leases;
     this.keys = keys;
     this.next = next;
-    this.asInEtcd = ForeignRequests.underAlarms(() -> this.state.getAlarmsList(), next);
+    this.importExecutor = ForeignRequests.withAlarmGates(() -> this.state.getAlarmsList(), next);
   }
 
   static ImportState load(StateStore.View view) throws IOException {
@@ -46,7 +46,7 @@ public final class ImportGate implements Executor {
   /// Marks a newly restored store as following etcd, so that it rejects client writes.
   ///
   /// @param index the index in etcd's Raft log at which the snapshot was taken
-  public static void close(StateStore.Batch batch, long index) {
+  public static void markFollowing(StateStore.Batch batch, long index) {
     batch.put(
         Family.META,
         KEY,
@@ -69,7 +69,7 @@ public final class ImportGate implements Executor {
       throw new IllegalArgumentException("imported changes need a separate request");
     }
     for (ImportedChange change : request.getChangesList()) {
-      Optional<Command> command = decoded(change);
+      Optional<Command> command = decode(change);
       command.ifPresent(found -> validate(found, change.getIndex()));
       boolean alone = command.filter(ForeignRequests::mayDeleteMany).isPresent();
       if (!alone || admitted.getChangesCount() == 0) {
@@ -82,7 +82,7 @@ public final class ImportGate implements Executor {
     return admitted.build();
   }
 
-  private static Optional<Command> decoded(ImportedChange change) {
+  private static Optional<Command> decode(ImportedChange change) {
     try {
       return Request.of(change, change.getIndex()).map(Request::command);
     } catch (StoreFault unknown) {
@@ -116,10 +116,10 @@ public final class ImportGate implements Executor {
         : next.execute(command, group);
   }
 
-  Result carryOut(Command.Import command, Group group) {
+  Result apply(Command.Import command, Group group) {
     ImportRequest request = command.request();
     if (isFollowing() && request.getSequence() == state.getSequence()) {
-      command.changes().forEach(change -> carryOut(change, group));
+      command.changes().forEach(change -> apply(change, group));
       request.getEndedLeasesList().stream()
           .filter(id -> leases.exists(id) && leases.keysOf(id).isEmpty())
           .forEach(id -> leases.revoke(group.batch(), id));
@@ -139,14 +139,14 @@ public final class ImportGate implements Executor {
         ImportResponse.newBuilder().setState(state).setRevision(revision).build(), revision);
   }
 
-  private void carryOut(Request change, Group group) {
+  private void apply(Request change, Group group) {
     if (change.command() instanceof Command.Alarm(AlarmRequest request)) {
       Set<AlarmMember> alarms = ForeignRequests.alarmsAfter(state.getAlarmsList(), request);
       state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();
     } else {
       group.begin(change.caller(), AnswerSpace.NONE);
       // The result is ignored: if the change is rejected here, etcd rejected it too.
-      var _ = asInEtcd.execute(change.command(), group);
+      var _ = importExecutor.execute(change.command(), group);
     }
   }
 }

@@ -36,30 +36,30 @@ final class KeyCommands {
 
   Result put(PutRequest request, Group group) {
     WriteTxn txn = begin(group);
-    Optional<WireError> refusal = operations.refusal(txn, request);
+    Optional<WireError> refusal = operations.validate(txn, request);
     if (refusal.isEmpty() && tenants.rejects(request, group)) {
-      return refused(txn, group, WireError.NO_SPACE);
+      return reject(txn, group, WireError.NO_SPACE);
     }
     return refusal.isPresent()
-        ? refused(txn, group, refusal.get())
-        : done(txn, group, operations.put(txn, request, group.answer()));
+        ? reject(txn, group, refusal.get())
+        : complete(txn, group, operations.put(txn, request, group.responseSpace()));
   }
 
   Result deleteRange(DeleteRangeRequest request, Group group) {
     WriteTxn txn = begin(group);
-    return done(txn, group, operations.deleteRange(txn, request, group.answer()));
+    return complete(txn, group, operations.deleteRange(txn, request, group.responseSpace()));
   }
 
   Result txn(TxnRequest request, Group group) {
     WriteTxn txn = begin(group);
-    TxnPlan plan = TxnPlan.choose(txn, request);
-    Optional<WireError> refusal = plan.refusal(txn, operations);
+    TxnPlan plan = TxnPlan.chooseBranches(txn, request);
+    Optional<WireError> refusal = plan.validate(txn, operations);
     if (refusal.isEmpty() && tenants.rejects(plan, group)) {
-      return refused(txn, group, WireError.NO_SPACE);
+      return reject(txn, group, WireError.NO_SPACE);
     }
     return refusal.isPresent()
-        ? refused(txn, group, refusal.get())
-        : done(txn, group, plan.execute(txn, operations, group.answer()));
+        ? reject(txn, group, refusal.get())
+        : complete(txn, group, plan.execute(txn, operations, group.responseSpace()));
   }
 
   Result compact(CompactionRequest request, Group group) {
@@ -76,7 +76,7 @@ final class KeyCommands {
   /// Raises the revision and marks it as compacted, so that every watcher has to list its keys again.
   void skipRevisions(long count, Group group) {
     kv.skipRevisions(count);
-    group.skippedTo(revision(group));
+    group.recordRevisionBump(revision(group));
   }
 
   /// Deletes the keys of a lease at one revision. The caller detaches them by removing the lease.
@@ -84,28 +84,30 @@ final class KeyCommands {
   /// @param keys the keys, in the same order on every member
   /// @return the revision after the deletion
   long delete(List<ByteString> keys, Group group) {
-    WriteTxn txn = kv.beginInPieces(group.records(), group.pieces(_ -> {}));
+    WriteTxn txn = kv.beginChunked(group.undoableBatch(), group.chunkWriter(_ -> {}));
     keys.forEach(key -> txn.deleteRange(key, ByteString.EMPTY, false));
     long revision = txn.revision();
-    group.changed(revision, txn.end());
+    group.recordChanges(revision, txn.end());
     return revision;
   }
 
   /// Returns the current revision, including the group's unpublished changes.
   long revision(Group group) {
-    return end(kv.begin(group.records()), group);
+    return end(kv.begin(group.undoableBatch()), group);
   }
 
   private WriteTxn begin(Group group) {
-    return kv.beginInPieces(group.records(), group.pieces(changes -> moveLeases(changes, group)));
+    return kv.beginChunked(
+        group.undoableBatch(),
+        group.chunkWriter(changes -> updateLeaseAttachments(changes, group)));
   }
 
-  private Result done(WriteTxn txn, Group group, MessageLite.Builder response) {
+  private Result complete(WriteTxn txn, Group group, MessageLite.Builder response) {
     long revision = end(txn, group);
     return new Result.Done(response.build(), revision);
   }
 
-  private Result refused(WriteTxn txn, Group group, WireError error) {
+  private Result reject(WriteTxn txn, Group group, WireError error) {
     end(txn, group);
     return new Result.Refused(error);
   }
@@ -113,20 +115,20 @@ final class KeyCommands {
   private long end(WriteTxn txn, Group group) {
     long revision = txn.revision();
     List<Change> changes = txn.end();
-    moveLeases(changes, group);
-    group.changed(revision, changes);
+    updateLeaseAttachments(changes, group);
+    group.recordChanges(revision, changes);
     return revision;
   }
 
-  private void moveLeases(List<Change> changes, Group group) {
+  private void updateLeaseAttachments(List<Change> changes, Group group) {
     for (Change change : changes) {
       long lease = change.isDelete() ? 0 : change.keyValue().getLease();
       // A deletion can detach any number of keys, so it uses the batch that is written in chunks.
       // Crash recovery can undo the detachment only if the attachment was stored before this group.
       // The other lease changes are bounded: the requests name their keys.
-      boolean undoable = change.isDelete() && group.follows(change.revisionBefore());
-      StateStore.Batch batch = undoable ? group.records() : group.batch();
-      leases.move(batch, change.keyValue().getKey(), change.leaseBefore(), lease);
+      boolean undoable = change.isDelete() && group.startsAfter(change.revisionBefore());
+      StateStore.Batch batch = undoable ? group.undoableBatch() : group.batch();
+      leases.moveKey(batch, change.keyValue().getKey(), change.leaseBefore(), lease);
     }
   }
 }

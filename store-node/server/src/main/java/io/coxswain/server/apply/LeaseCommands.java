@@ -16,7 +16,7 @@ final class LeaseCommands {
 
   /// The election timeout that sets the minimum TTL until the cluster has replicated a timing. It
   /// is etcd's default, because the flag can differ between members.
-  private static final long ELECTION_NANOS_BEFORE_TIMING = 1_000_000_000L;
+  private static final long DEFAULT_ELECTION_NANOS = 1_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;
 
@@ -75,11 +75,11 @@ final class LeaseCommands {
   }
 
   static long ttlSecondsMin(long epoch, long electionNanos) {
-    return epoch == 0 ? ttlSecondsMinBeforeTiming() : ttlSecondsMin(electionNanos);
+    return epoch == 0 ? defaultTtlSecondsMin() : ttlSecondsMin(electionNanos);
   }
 
-  static long ttlSecondsMinBeforeTiming() {
-    return ttlSecondsMin(ELECTION_NANOS_BEFORE_TIMING);
+  static long defaultTtlSecondsMin() {
+    return ttlSecondsMin(DEFAULT_ELECTION_NANOS);
   }
 
   static long ttlSecondsMin(long electionNanos) {

@@ -16,7 +16,7 @@ public final class LevelEntries {
   private LevelEntries() {}
 
   /// The entry with which a quorum recovery starts a new incarnation. No client waits for it.
-  public static Payload recovery(long incarnation) {
+  public static Payload recoveryPayload(long incarnation) {
     FeatureLevelChange change =
         FeatureLevelChange.newBuilder()
             .setLevel(RECOVERY_LEVEL.number())

@@ -15,17 +15,18 @@ import java.util.function.Predicate;
 record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Executor {
   @Override
   public Result execute(Command command, Group group) {
-    boolean refused = raised.test(AlarmType.NOSPACE) && takesSpace(command);
+    boolean refused = raised.test(AlarmType.NOSPACE) && consumesSpace(command);
     return refused ? new Result.Refused(WireError.NO_SPACE) : next.execute(command, group);
   }
 
-  private static boolean takesSpace(Command command) {
+  private static boolean consumesSpace(Command command) {
     return switch (command) {
       case Command.Put _, Command.GrantLease _ -> true;
-      case Command.Txn(TxnRequest request) -> holdsPut(request);
+      case Command.Txn(TxnRequest request) -> containsPut(request);
       case Command.Import(_, var changes) ->
-          changes.stream().anyMatch(change -> takesSpace(change.command()));
-      case Command.Standby standby -> standby.replayed().anyMatch(NoSpaceGate::takesSpace);
+          changes.stream().anyMatch(change -> consumesSpace(change.command()));
+      case Command.Standby standby ->
+          standby.replayedCommands().anyMatch(NoSpaceGate::consumesSpace);
       case Command.DeleteRange _,
           Command.Compact _,
           Command.RevokeLease _,
@@ -41,14 +42,14 @@ record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Execut
     };
   }
 
-  private static boolean holdsPut(TxnRequest request) {
-    return holdsPut(request.getSuccessList()) || holdsPut(request.getFailureList());
+  private static boolean containsPut(TxnRequest request) {
+    return containsPut(request.getSuccessList()) || containsPut(request.getFailureList());
   }
 
-  private static boolean holdsPut(List<RequestOp> branch) {
+  private static boolean containsPut(List<RequestOp> branch) {
     return branch.stream()
         .anyMatch(operation ->
             operation.hasRequestPut()
-                || (operation.hasRequestTxn() && holdsPut(operation.getRequestTxn())));
+                || (operation.hasRequestTxn() && containsPut(operation.getRequestTxn())));
   }
 }

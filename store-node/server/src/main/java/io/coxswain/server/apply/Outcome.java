@@ -12,7 +12,7 @@ public sealed interface Outcome {
   record Silent() implements Outcome {}
 
   /// The request was applied.
-  record Answered(long proposer, long requestId, Proposals.Applied answer) implements Outcome {}
+  record Answered(long proposer, long requestId, Proposals.Applied result) implements Outcome {}
 
   /// Every member rejected the request, and the state is unchanged.
   record Refused(long proposer, long requestId, WireError error) implements Outcome {}

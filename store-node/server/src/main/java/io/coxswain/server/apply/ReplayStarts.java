@@ -47,7 +47,8 @@ public final class ReplayStarts {
                     wire.getElectionNanos(),
                     wire.getJitterNanos()));
     ClusterLevel features = new ClusterLevel(levelOf(start), start.getIncarnation(), List.of());
-    MetadataRecords.put(batch, empty, empty.at(start.getIndex(), 1).with(timing).with(features));
+    MetadataRecords.put(
+        batch, empty, empty.withApplied(start.getIndex(), 1).with(timing).with(features));
     start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
     if (start.hasStandby()) {
       StandbyGate.put(batch, start.getStandby());

@@ -52,10 +52,10 @@ public final class ReplicatedState implements StateMachine {
   /// Compaction scans this many records with each group, plus two per change in the group, so that
   /// it outpaces the writes. The number is small because a record costs about 5 us and clients wait
   /// for the group.
-  private static final int SWEEP_RECORDS_LEAST = 20;
+  private static final int COMPACTION_RECORDS_MIN = 20;
 
   /// The number of records that compaction scans per idle step. A new request waits for the step.
-  private static final int SWEEP_RECORDS_IDLE = 250;
+  private static final int COMPACTION_RECORDS_IDLE = 250;
 
   private final StateStore store;
   private final KvWrites kv;
@@ -73,40 +73,40 @@ public final class ReplicatedState implements StateMachine {
   private final TenantCommands tenants;
   private final LeaseCommands leaseCommands;
   private final LargeEntries largeEntries;
-  private volatile AppliedMetadata standing;
+  private volatile AppliedMetadata appliedMetadata;
   private volatile String clusterVersion;
 
   /// Published together with the data, so that no read sees a promotion with the data before it.
   private volatile ClusterRole role;
 
-  /// The metadata including unpublished entries. Equals [#standing] between groups.
+  /// The metadata including unpublished entries. Equals [#appliedMetadata] between groups.
   private AppliedMetadata working;
 
-  private ReplicatedState(StateStore store, KvWrites kv, Neighbours neighbours, Loaded loaded) {
+  private ReplicatedState(StateStore store, KvWrites kv, Neighbours collaborators, Loaded loaded) {
     this.store = store;
     this.kv = kv;
-    this.leases = neighbours.leases();
-    this.watchers = neighbours.watchers();
-    this.work = neighbours.work();
-    this.callers = neighbours.callers();
+    this.leases = collaborators.leases();
+    this.watchers = collaborators.watchers();
+    this.work = collaborators.work();
+    this.callers = collaborators.callers();
     this.alarms = loaded.alarms();
     this.auth = loaded.auth();
     this.coordination = loaded.coordination();
-    this.tenants = new TenantCommands(kv.tenantAccounts(), leases, neighbours.tenantMeters());
+    this.tenants = new TenantCommands(kv.tenantAccounts(), leases, collaborators.tenantMeters());
     this.keys = new KeyCommands(kv, leases, tenants);
     this.leaseCommands = new LeaseCommands(leases, keys, tenants);
-    this.largeEntries = neighbours.largeEntries();
+    this.largeEntries = collaborators.largeEntries();
     // A command passes the gates in this order: corrupt, no space, import, standby.
     this.standby =
         new StandbyGate(
             loaded.standby(),
             keys,
-            new AccessRules(loaded.auth(), neighbours.leases()::sortedKeysOf),
-            this::carryOut);
+            new AccessRules(loaded.auth(), collaborators.leases()::sortedKeysOf),
+            this::applyCommand);
     this.imports = new ImportGate(loaded.imports(), leases, keys, standby);
     this.executor = new CorruptGate(alarms::isRaised, new NoSpaceGate(alarms::isRaised, imports));
-    this.standing = loaded.standing();
-    this.working = loaded.standing();
+    this.appliedMetadata = loaded.appliedMetadata();
+    this.working = loaded.appliedMetadata();
     this.clusterVersion = loaded.clusterVersion();
     this.role = workingRole();
   }
@@ -130,12 +130,13 @@ public final class ReplicatedState implements StateMachine {
     }
   }
 
-  /// Loads the state from the store. The leases are loaded into the lease store of `neighbours`.
+  /// Loads the state from the store. The leases are loaded into the lease store of `collaborators`.
   ///
   /// @param kv the MVCC store, which must be backed by `store`
   /// @param configured the timing to use if none has been replicated
   public static ReplicatedState open(
-      StateStore store, KvWrites kv, Neighbours neighbours, Timing configured) throws IOException {
+      StateStore store, KvWrites kv, Neighbours collaborators, Timing configured)
+      throws IOException {
     try (StateStore.View view = store.view()) {
       Loaded loaded =
           new Loaded(
@@ -146,23 +147,24 @@ public final class ReplicatedState implements StateMachine {
               ImportGate.load(view),
               StandbyGate.load(view),
               MetadataRecords.loadVersion(view));
-      neighbours.leases().load(view);
-      return new ReplicatedState(store, kv, neighbours, loaded);
+      collaborators.leases().load(view);
+      return new ReplicatedState(store, kv, collaborators, loaded);
     }
   }
 
   /// Reads only the applied metadata of a store.
   ///
   /// @param configured the timing to use if none has been replicated
-  public static AppliedMetadata standingOf(StateStore store, Timing configured) throws IOException {
+  public static AppliedMetadata readAppliedMetadata(StateStore store, Timing configured)
+      throws IOException {
     try (StateStore.View view = store.view()) {
       return MetadataRecords.load(view, configured);
     }
   }
 
   @Override
-  public AppliedMetadata standing() {
-    return standing;
+  public AppliedMetadata appliedMetadata() {
+    return appliedMetadata;
   }
 
   /// The alarms that are raised. Thread-safe.
@@ -201,7 +203,7 @@ public final class ReplicatedState implements StateMachine {
   @Override
   public List<Outcome> apply(List<Entry> entries) {
     List<Outcome> outcomes = new ArrayList<>(entries.size());
-    try (Group group = new Group(store, standing.index())) {
+    try (Group group = new Group(store, appliedMetadata.index())) {
       for (Entry entry : entries) {
         outcomes.add(apply(entry, group));
         if (group.isFull()) {
@@ -216,39 +218,39 @@ public final class ReplicatedState implements StateMachine {
 
   /// Writes and publishes the entries applied since the last call, if there are any.
   private void publish(Group group) {
-    if (working.index() == standing.index()) {
+    if (working.index() == appliedMetadata.index()) {
       return;
     }
     if (kv.compactionPending()) {
-      kv.compactStep(group.records(), SWEEP_RECORDS_LEAST + 2 * group.changes());
+      kv.compactStep(group.undoableBatch(), COMPACTION_RECORDS_MIN + 2 * group.changeCount());
     }
     write(group);
-    group.feed(watchers);
-    leases.announce();
+    group.notifyWatchers(watchers);
+    leases.notifyListener();
   }
 
   @Override
-  public boolean tidy() {
+  public boolean runCompactionStep() {
     if (!kv.compactionPending()) {
       return false;
     }
-    try (Group idle = new Group(store, standing.index())) {
-      WorkObserver.Timer timer = work.sweep();
-      kv.compactStep(idle.records(), SWEEP_RECORDS_IDLE);
+    try (Group idle = new Group(store, appliedMetadata.index())) {
+      WorkObserver.Timer timer = work.timeCompactionStep();
+      kv.compactStep(idle.undoableBatch(), COMPACTION_RECORDS_IDLE);
       write(idle);
-      timer.ended(true);
+      timer.stop(true);
     }
     return kv.compactionPending();
   }
 
   private void write(Group group) {
     kv.seal(group.batch());
-    MetadataRecords.put(group.batch(), standing, working);
+    MetadataRecords.put(group.batch(), appliedMetadata, working);
     group.write();
     kv.publish();
     role = workingRole();
-    standing = working;
-    work.compacting(kv.compactionPending());
+    appliedMetadata = working;
+    work.setCompactionPending(kv.compactionPending());
   }
 
   private Outcome apply(Entry entry, Group group) {
@@ -263,7 +265,7 @@ public final class ReplicatedState implements StateMachine {
     group.begin(entry);
     Outcome outcome = execute(entry, group);
     group.end();
-    working = working.at(entry.index(), entry.term());
+    working = working.withApplied(entry.index(), entry.term());
     return outcome;
   }
 
@@ -271,28 +273,28 @@ public final class ReplicatedState implements StateMachine {
     try {
       return switch (entry.payload()) {
         case Payload.Empty _ -> new Outcome.Silent();
-        case Payload.Command(Bytes bytes) -> carryOut(bytes, entry, group);
-        case Payload.Membership(ConfChange change) -> change(change, entry);
+        case Payload.Command(Bytes bytes) -> applyCommand(bytes, entry, group);
+        case Payload.Membership(ConfChange change) -> applyConfChange(change, entry);
         case Payload.Retiming(Timing timing, Bytes context) ->
-            retime(timing, context, entry, group);
+            applyTimingChange(timing, context, entry, group);
       };
     } catch (RuntimeException | StackOverflowError | AssertionError failure) {
       throw ApplyFailure.of(entry, failure);
     }
   }
 
-  private Outcome carryOut(Bytes bytes, Entry entry, Group group) {
+  private Outcome applyCommand(Bytes bytes, Entry entry, Group group) {
     Request request = Request.decode(bytes, entry.index());
-    group.onFirstPiece(() -> {
+    group.onFirstChunk(() -> {
       largeEntries.started(entry);
-      callers.waiting().takesLong(request.proposer(), request.requestId());
+      callers.waiting().markLongRunning(request.proposer(), request.requestId());
     });
     tenants.countWrite(request.caller().user());
-    group.begin(request.caller(), callers.answerTo(request));
-    WorkObserver.Timer timer = work.request(request.command().kind());
+    group.begin(request.caller(), callers.responseSpaceFor(request));
+    WorkObserver.Timer timer = work.timeRequest(request.command().kind());
     Result result = executor.execute(request.command(), group);
-    timer.ended(isSuccess(result));
-    if (group.answer().isExceeded()) {
+    timer.stop(isSuccess(result));
+    if (group.responseSpace().isExceeded()) {
       return new Outcome.Unanswerable(request.proposer(), request.requestId());
     }
     return switch (result) {
@@ -314,7 +316,7 @@ public final class ReplicatedState implements StateMachine {
     };
   }
 
-  private Result carryOut(Command command, Group group) {
+  private Result applyCommand(Command command, Group group) {
     return switch (command) {
       case Command.Put(var request) -> keys.put(request, group);
       case Command.DeleteRange(var request) -> keys.deleteRange(request, group);
@@ -325,21 +327,21 @@ public final class ReplicatedState implements StateMachine {
       case Command.RevokeLease(var request) -> leaseCommands.revoke(request, group);
       case Command.CheckpointLeases(var request) -> leaseCommands.checkpoint(request, group);
       case Command.Alarm(var request) ->
-          new Result.Done(alarms.carryOut(request, group.batch()), keys.revision(group));
+          new Result.Done(alarms.apply(request, group.batch()), keys.revision(group));
       case Command.SetClusterVersion(var request) -> {
         clusterVersion = request.getVer();
         MetadataRecords.putVersion(group.batch(), clusterVersion);
-        yield nothing(group);
+        yield emptyResult(group);
       }
-      case Command.RaiseFeatureLevel(var request) -> raise(request, group);
+      case Command.RaiseFeatureLevel(var request) -> raiseFeatureLevel(request, group);
       case Command.ChangeTenants(var request) -> changeTenants(request, group);
       case Command.UpdateCoordination(var next) ->
           new Result.Done(coordination.update(next, group.batch()), keys.revision(group));
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
-      case Command.Import changes -> imports.carryOut(changes, group);
+      case Command.Import changes -> imports.apply(changes, group);
       case Command.Standby change ->
-          standby.carryOut(change, position(group), working.features(), group);
+          standby.apply(change, position(group), working.features(), group);
     };
   }
 
@@ -347,7 +349,7 @@ public final class ReplicatedState implements StateMachine {
   /// primary's lease grants.
   private long ttlSecondsMin() {
     return standby
-        .primary()
+        .primaryPosition()
         .map(at -> LeaseCommands.ttlSecondsMin(at.getTimingEpoch(), at.getElectionNanos()))
         .orElseGet(() -> LeaseCommands.ttlSecondsMin(working.timing().current()));
   }
@@ -368,13 +370,13 @@ public final class ReplicatedState implements StateMachine {
   private Result changeTenants(TenantChange request, Group group) {
     // A tenant's history is counted by reading the store, so write the earlier entries first.
     publish(group);
-    return new Result.Done(tenants.change(request, group.batch()), keys.revision(group));
+    return new Result.Done(tenants.applyChange(request, group.batch()), keys.revision(group));
   }
 
   private Result changeAuth(MessageLite request, Group group) {
     try {
       return new Result.Done(
-          auth.carryOut(request, group.index(), group.batch()), keys.revision(group));
+          auth.apply(request, group.index(), group.batch()), keys.revision(group));
     } catch (RequestFailed refused) {
       return new Result.Refused(refused.error());
     }
@@ -382,25 +384,25 @@ public final class ReplicatedState implements StateMachine {
 
   private Result publish(ClusterMemberAttrSetRequest request, Group group) {
     MemberList members =
-        working.members().published(request.getMemberID(), request.getMemberAttributes());
+        working.members().withAttributes(request.getMemberID(), request.getMemberAttributes());
     working = working.with(working.conf(), members);
-    return nothing(group);
+    return emptyResult(group);
   }
 
-  private Result raise(FeatureLevelChange request, Group group) {
+  private Result raiseFeatureLevel(FeatureLevelChange request, Group group) {
     working =
         working.with(
             LevelEntries.apply(working.features(), request, group.index(), keys.revision(group)));
-    return nothing(group);
+    return emptyResult(group);
   }
 
-  private Result nothing(Group group) {
+  private Result emptyResult(Group group) {
     return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
   }
 
   /// Records a membership change in the state. Raft switched to the new membership when the entry
   /// was committed, and both derive it by the same rule.
-  private Outcome change(ConfChange change, Entry entry) {
+  private Outcome applyConfChange(ConfChange change, Entry entry) {
     MemberList members = working.members().after(working.conf(), change, entry.index());
     working = working.with(working.conf().after(change, entry.index()), members);
     ConfigChangeContext context = ConfigChangeContext.decode(change.memberId(), change.context());
@@ -409,7 +411,7 @@ public final class ReplicatedState implements StateMachine {
 
   /// Records a timing change in the state, by the same rule as Raft. The response has the timing in
   /// effect, so the proposer can tell whether its epoch was accepted.
-  private Outcome retime(Timing timing, Bytes context, Entry entry, Group group) {
+  private Outcome applyTimingChange(Timing timing, Bytes context, Entry entry, Group group) {
     TimingHistory history = working.timing().advance(timing);
     working = working.with(history);
     Request.Origin origin = Request.originOf(context, entry.index());
@@ -426,7 +428,7 @@ public final class ReplicatedState implements StateMachine {
 
   /// The state that is read from the store at startup.
   private record Loaded(
-      AppliedMetadata standing,
+      AppliedMetadata appliedMetadata,
       AlarmStore alarms,
       AuthStore auth,
       CoordinationStore coordination,

@@ -56,7 +56,7 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
   static ImportedChange withoutUnknownFields(ImportedChange change) {
     InternalRaftRequest message =
         parse(Bytes.wrap(change.getRequest().toByteArray()), change.getIndex());
-    return UnknownFields.areIn(message)
+    return UnknownFields.existIn(message)
         ? change.toBuilder().setRequest(UnknownFields.drop(message).toByteString()).build()
         : change;
   }
@@ -103,7 +103,7 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
       return Caller.MEMBER;
     }
     return header.getAuthRevision() == 0
-        ? Caller.NOBODY
+        ? Caller.ANONYMOUS
         : new Caller(header.getUsername(), header.getAuthRevision());
   }
 

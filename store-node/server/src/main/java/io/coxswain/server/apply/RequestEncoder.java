@@ -21,7 +21,7 @@ public final class RequestEncoder {
   private RequestEncoder() {}
 
   /// Encodes only the header, which identifies the proposer of a payload that is not a command.
-  public static Bytes origin(long requestId, long memberId) {
+  public static Bytes encodeOrigin(long requestId, long memberId) {
     return Bytes.wrap(
         InternalRaftRequest.newBuilder()
             .setHeader(header(requestId, memberId, Caller.MEMBER))

@@ -40,7 +40,7 @@ public final class StandbyChanges {
     StandbyChange.Replay.Builder admitted = replay.toBuilder().clearEntries();
     for (ByteString bytes : replay.getEntriesList()) {
       PrimaryEntry entry = check(bytes, replay.getFirstIndex() + admitted.getEntriesCount());
-      boolean alone = mustBeAlone(entry);
+      boolean alone = needsOwnEntry(entry);
       if (!alone || admitted.getEntriesCount() == 0) {
         admitted.addEntries(entry instanceof PrimaryEntry.Empty ? ByteString.EMPTY : bytes);
       }
@@ -58,9 +58,9 @@ public final class StandbyChanges {
     }
     try {
       InternalRaftRequest message = PrimaryEntry.parse(bytes, index);
-      if (UnknownFields.areIn(message)
+      if (UnknownFields.existIn(message)
           || message.getCoxswainFeatureLevel().getLevel() > FeatureLevel.HIGHEST.number()) {
-        throw new IllegalArgumentException(tooNew(index));
+        throw new IllegalArgumentException(tooNewMessage(index));
       }
       PrimaryEntry entry = PrimaryEntry.of(message, index);
       if (entry instanceof PrimaryEntry.Change(Request request)) {
@@ -69,7 +69,7 @@ public final class StandbyChanges {
       }
       return entry;
     } catch (StoreFault unknown) {
-      throw new IllegalArgumentException(tooNew(index), unknown);
+      throw new IllegalArgumentException(tooNewMessage(index), unknown);
     }
   }
 
@@ -77,7 +77,7 @@ public final class StandbyChanges {
     return "entry " + index + " of the primary";
   }
 
-  private static String tooNew(long index) {
+  private static String tooNewMessage(long index) {
     return nameOf(index) + " is not supported by this version; upgrade the standby";
   }
 
@@ -98,15 +98,15 @@ public final class StandbyChanges {
 
   /// Whether an entry must be proposed separately. A tenant change first writes the pending batch,
   /// which must not contain a part of the same Raft entry.
-  private static boolean mustBeAlone(PrimaryEntry entry) {
+  private static boolean needsOwnEntry(PrimaryEntry entry) {
     return entry instanceof PrimaryEntry.Change(Request request)
         && (request.command() instanceof Command.ChangeTenants
             || ForeignRequests.mayDeleteMany(request.command()));
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

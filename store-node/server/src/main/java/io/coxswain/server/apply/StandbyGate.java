@@ -30,7 +30,7 @@ public final class StandbyGate implements Executor {
   private final KeyCommands keys;
   private final Executor commands;
   private final Executor ownRequests;
-  private final Executor primarysRequests;
+  private final Executor primaryRequests;
   private StandbyState state;
 
   /// @param commands applies a command after it has been authorized
@@ -39,9 +39,10 @@ public final class StandbyGate implements Executor {
     this.keys = keys;
     this.commands = commands;
     this.ownRequests = new AuthGate(rules, commands);
-    this.primarysRequests =
-        ForeignRequests.underAlarms(
-            () -> this.state.getPrimary().getAlarmsList(), new AuthGate(rules, this::asOnPrimary));
+    this.primaryRequests =
+        ForeignRequests.withAlarmGates(
+            () -> this.state.getPrimary().getAlarmsList(),
+            new AuthGate(rules, this::applyPrimaryCommand));
   }
 
   public static StandbyState load(StateStore.View view) throws IOException {
@@ -54,7 +55,7 @@ public final class StandbyGate implements Executor {
   }
 
   /// Marks a newly restored store as a standby of the cluster that the snapshot came from.
-  public static void follow(StateStore.Batch batch, ReplayStart start) {
+  public static void markStandby(StateStore.Batch batch, ReplayStart start) {
     put(
         batch,
         standbyAt(
@@ -76,7 +77,7 @@ public final class StandbyGate implements Executor {
   }
 
   /// A standby's position in its primary's log.
-  Optional<LogPosition> primary() {
+  Optional<LogPosition> primaryPosition() {
     return role() == Role.STANDBY ? Optional.of(state.getPrimary()) : Optional.empty();
   }
 
@@ -91,17 +92,18 @@ public final class StandbyGate implements Executor {
         : new Result.Refused(WireError.NOT_CAPABLE);
   }
 
-  /// @param own the position of this command's entry in the local cluster's log
-  Result carryOut(Command.Standby command, LogPosition own, ClusterLevel features, Group group) {
+  /// @param localPosition the position of this command's entry in the local cluster's log
+  Result apply(
+      Command.Standby command, LogPosition localPosition, ClusterLevel features, Group group) {
     StandbyChange change = command.request();
     switch (change.getChangeCase()) {
       case REPLAY -> replay(change.getReplay(), command.entries(), group);
-      case DEMOTE -> demote(change.getDemote(), own);
-      case PROMOTE -> promote(own, group);
-      case FORCE -> force(change.getForce(), own, group);
+      case DEMOTE -> demote(change.getDemote(), localPosition);
+      case PROMOTE -> promote(localPosition, group);
+      case FORCE -> forcePromote(change.getForce(), localPosition, group);
       case ATTACH -> attach(change.getAttach());
-      case FENCE -> fence(change.getFence(), own);
-      case FENCED -> fenced(change.getFenced());
+      case FENCE -> fence(change.getFence(), localPosition);
+      case FENCED -> acknowledgeFence(change.getFenced());
       case CHANGE_NOT_SET -> {}
     }
     put(group.batch(), state);
@@ -118,41 +120,41 @@ public final class StandbyGate implements Executor {
         .build();
   }
 
-  private void demote(StandbyChange.Demote demote, LogPosition own) {
-    if (role() == Role.PRIMARY && demote.getSuccessor() != own.getIncarnation()) {
+  private void demote(StandbyChange.Demote demote, LogPosition localPosition) {
+    if (role() == Role.PRIMARY && demote.getSuccessor() != localPosition.getIncarnation()) {
       // The successor may still need the last promotion to attach itself.
       state =
           standbyAt(LogPosition.newBuilder().setIncarnation(demote.getSuccessor()))
-              .setDemotedIndex(own.getIndex())
+              .setDemotedIndex(localPosition.getIndex())
               .setPromotion(state.getPromotion().toBuilder().setMustFence(false))
               .build();
     }
   }
 
-  private void promote(LogPosition own, Group group) {
-    if (role() == Role.STANDBY && state.getSuccessor() == own.getIncarnation()) {
-      state = StandbyState.newBuilder().setPromotion(promotion(own, group)).build();
+  private void promote(LogPosition localPosition, Group group) {
+    if (role() == Role.STANDBY && state.getSuccessor() == localPosition.getIncarnation()) {
+      state = StandbyState.newBuilder().setPromotion(promotion(localPosition, group)).build();
     }
   }
 
-  private void force(StandbyChange.Force force, LogPosition own, Group group) {
+  private void forcePromote(StandbyChange.Force force, LogPosition localPosition, Group group) {
     if (role() != Role.PRIMARY) {
       state =
           StandbyState.newBuilder()
-              .setPromotion(promotion(own, group).setForced(true).setMustFence(true))
+              .setPromotion(promotion(localPosition, group).setForced(true).setMustFence(true))
               .build();
       keys.skipRevisions(force.getBumpRevision(), group);
     }
   }
 
-  private Promotion.Builder promotion(LogPosition own, Group group) {
+  private Promotion.Builder promotion(LogPosition localPosition, Group group) {
     return Promotion.newBuilder()
         .setPredecessor(
             role() == Role.FENCED
                 ? LogPosition.newBuilder().setIncarnation(state.getSuccessor()).build()
                 : state.getPrimary())
         .setRevision(keys.revision(group))
-        .setStart(own);
+        .setStart(localPosition);
   }
 
   private void attach(StandbyChange.Attach attach) {
@@ -164,14 +166,14 @@ public final class StandbyGate implements Executor {
     }
   }
 
-  private void fence(StandbyChange.Fence fence, LogPosition own) {
-    if (fence.getTarget() == own.getIncarnation()) {
+  private void fence(StandbyChange.Fence fence, LogPosition localPosition) {
+    if (fence.getTarget() == localPosition.getIncarnation()) {
       state =
           StandbyState.newBuilder().setRole(Role.FENCED).setSuccessor(fence.getSuccessor()).build();
     }
   }
 
-  private void fenced(StandbyChange.Fenced fenced) {
+  private void acknowledgeFence(StandbyChange.Fenced fenced) {
     Promotion promotion = state.getPromotion();
     if (promotion.getMustFence() && promotion.getStart().getIndex() == fenced.getStartIndex()) {
       state = state.toBuilder().setPromotion(promotion.toBuilder().setMustFence(false)).build();
@@ -193,21 +195,21 @@ public final class StandbyGate implements Executor {
       }
       switch (entry) {
         case PrimaryEntry.Empty _ -> {}
-        case PrimaryEntry.Retiming(TimingChange change) -> retime(change);
+        case PrimaryEntry.Retiming(TimingChange change) -> applyTimingChange(change);
         case PrimaryEntry.Change(Request request) -> {
           group.begin(request.caller(), AnswerSpace.NONE);
           // A request that is rejected here was rejected on the primary too.
-          var _ = primarysRequests.execute(request.command(), group);
+          var _ = primaryRequests.execute(request.command(), group);
         }
       }
       index++;
     }
-    update(state.getPrimary().toBuilder().setIndex(index));
+    setPrimaryPosition(state.getPrimary().toBuilder().setIndex(index));
   }
 
-  private void retime(TimingChange change) {
+  private void applyTimingChange(TimingChange change) {
     if (change.getExpectedEpoch() == state.getPrimary().getTimingEpoch()) {
-      update(
+      setPrimaryPosition(
           state.getPrimary().toBuilder()
               .setTimingEpoch(change.getExpectedEpoch() + 1)
               .setElectionNanos(change.getElectionNanos()));
@@ -216,11 +218,11 @@ public final class StandbyGate implements Executor {
 
   /// Applies a command from the primary's log. Alarm and role changes update only the recorded
   /// state of the primary, not this cluster's own alarms and role.
-  private Result asOnPrimary(Command command, Group group) {
+  private Result applyPrimaryCommand(Command command, Group group) {
     LogPosition primary = state.getPrimary();
     switch (command) {
       case Command.Alarm(var request) ->
-          update(
+          setPrimaryPosition(
               primary.toBuilder()
                   .clearAlarms()
                   .addAllAlarms(ForeignRequests.alarmsAfter(primary.getAlarmsList(), request)));
@@ -243,7 +245,7 @@ public final class StandbyGate implements Executor {
         : 0;
   }
 
-  private void update(LogPosition.Builder primary) {
+  private void setPrimaryPosition(LogPosition.Builder primary) {
     state = state.toBuilder().setPrimary(primary).build();
   }
 }

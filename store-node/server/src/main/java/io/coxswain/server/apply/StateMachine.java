@@ -8,7 +8,7 @@ import java.util.List;
 public interface StateMachine {
 
   /// Returns the applied index and the metadata as of the last applied group.
-  AppliedMetadata standing();
+  AppliedMetadata appliedMetadata();
 
   /// Applies a prefix of the entries as one atomic group, which is visible to readers and watchers
   /// when this method returns. It applies at least one entry, and stops early once the group has
@@ -30,5 +30,5 @@ public interface StateMachine {
   /// Deletes a bounded number of compacted records. Called while the applier is idle.
   ///
   /// @return whether more records remain to be deleted
-  boolean tidy();
+  boolean runCompactionStep();
 }

@@ -29,7 +29,7 @@ final class TenantCommands {
   }
 
   /// @param batch must not contain key changes
-  TenantChangeResult change(TenantChange change, StateStore.Batch batch) {
+  TenantChangeResult applyChange(TenantChange change, StateStore.Batch batch) {
     TenantChangeResult.Builder result = TenantChangeResult.newBuilder();
     switch (change.getChangeCase()) {
       case PUT ->
@@ -50,13 +50,13 @@ final class TenantCommands {
   }
 
   boolean rejects(PutRequest put, Group group) {
-    return hasTenants() && rejects(new TenantDemand(accounts.space(), put).excesses(), group);
+    return hasTenants() && rejects(new TenantDemand(accounts.space(), put).exceededLimits(), group);
   }
 
   boolean rejects(TxnPlan plan, Group group) {
     return hasTenants()
         && rejects(
-            new TenantDemand(accounts.space(), plan.operations().toList()).excesses(), group);
+            new TenantDemand(accounts.space(), plan.operations().toList()).exceededLimits(), group);
   }
 
   /// Whether an exceeded limit is enforced. Only the member whose client waits updates the metric,

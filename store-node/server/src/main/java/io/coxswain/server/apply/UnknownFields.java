@@ -18,7 +18,7 @@ final class UnknownFields {
 
   /// The message without unknown fields at any depth; the same object if it has none.
   static Message drop(Message message) {
-    if (!areIn(message)) {
+    if (!existIn(message)) {
       return message;
     }
     Message.Builder known =
@@ -27,7 +27,7 @@ final class UnknownFields {
         .getAllFields()
         .forEach((field, value) -> {
           if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-            List<Message> parts = parts(value).stream().map(UnknownFields::drop).toList();
+            List<Message> parts = nestedMessages(value).stream().map(UnknownFields::drop).toList();
             known.setField(field, field.isRepeated() ? parts : parts.getFirst());
           }
         });
@@ -35,29 +35,33 @@ final class UnknownFields {
   }
 
   /// Whether a message has unknown fields at any depth. Avoids reflection for common requests.
-  static boolean areIn(Message message) {
+  static boolean existIn(Message message) {
     if (!message.getUnknownFields().isEmpty()) {
       return true;
     }
     return switch (message) {
       case PutRequest _, DeleteRangeRequest _, RangeRequest _, Compare _ -> false;
       case TxnRequest txn ->
-          areIn(txn.getCompareList()) || areIn(txn.getSuccessList()) || areIn(txn.getFailureList());
+          existIn(txn.getCompareList())
+              || existIn(txn.getSuccessList())
+              || existIn(txn.getFailureList());
       case RequestOp op ->
           switch (op.getRequestCase()) {
-            case REQUEST_PUT -> areIn(op.getRequestPut());
-            case REQUEST_DELETE_RANGE -> areIn(op.getRequestDeleteRange());
-            case REQUEST_RANGE -> areIn(op.getRequestRange());
-            case REQUEST_TXN -> areIn(op.getRequestTxn());
+            case REQUEST_PUT -> existIn(op.getRequestPut());
+            case REQUEST_DELETE_RANGE -> existIn(op.getRequestDeleteRange());
+            case REQUEST_RANGE -> existIn(op.getRequestRange());
+            case REQUEST_TXN -> existIn(op.getRequestTxn());
             case REQUEST_NOT_SET -> false;
           };
-      default -> message.getAllFields().values().stream().anyMatch(value -> areIn(parts(value)));
+      default ->
+          message.getAllFields().values().stream()
+              .anyMatch(value -> existIn(nestedMessages(value)));
     };
   }
 
-  private static boolean areIn(List<? extends Message> messages) {
+  private static boolean existIn(List<? extends Message> messages) {
     for (Message message : messages) {
-      if (areIn(message)) {
+      if (existIn(message)) {
         return true;
       }
     }
@@ -65,7 +69,7 @@ final class UnknownFields {
   }
 
   /// The messages in the value of a field.
-  private static List<Message> parts(Object value) {
+  private static List<Message> nestedMessages(Object value) {
     List<?> values = value instanceof List<?> repeated ? repeated : List.of(value);
     return values.stream().filter(Message.class::isInstance).map(Message.class::cast).toList();
   }

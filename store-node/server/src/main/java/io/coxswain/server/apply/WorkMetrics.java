@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.DoubleConsumer;
 
 /// Records the durations of requests, hashing and compaction. Thread-safe, except for
-/// [#compacting(boolean)], which only the applier may call.
+/// [#setCompactionPending(boolean)], which only the applier may call.
 public final class WorkMetrics implements WorkObserver {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MILLI = 1e6;
@@ -24,8 +24,8 @@ public final class WorkMetrics implements WorkObserver {
   private final DoubleConsumer hashes;
   private final DoubleConsumer sweeps;
   private final DoubleConsumer compactions;
-  private boolean underWay;
-  private long begunAtNanos;
+  private boolean compacting;
+  private long startedAtNanos;
   private volatile double lastUnixSeconds;
 
   private record Outcomes(DoubleConsumer success, DoubleConsumer failure) {}
@@ -33,50 +33,51 @@ public final class WorkMetrics implements WorkObserver {
   public WorkMetrics(Metrics metrics, Clock clock) {
     this.clock = clock;
     this.metrics = metrics;
-    this.hashes = metrics.observe(Metric.HASH_TIME);
-    this.sweeps = metrics.observe(Metric.COMPACTION_PAUSE);
-    this.compactions = metrics.observe(Metric.COMPACTION_TIME);
-    metrics.compute(Metric.COMPACTION_LAST, () -> lastUnixSeconds);
+    this.hashes = metrics.histogram(Metric.HASH_TIME);
+    this.sweeps = metrics.histogram(Metric.COMPACTION_PAUSE);
+    this.compactions = metrics.histogram(Metric.COMPACTION_TIME);
+    metrics.registerCallback(Metric.COMPACTION_LAST, () -> lastUnixSeconds);
   }
 
   @Override
-  public Timer request(RequestKind kind) {
+  public Timer timeRequest(RequestKind kind) {
     Outcomes outcomes = requests.computeIfAbsent(kind, this::outcomes);
     long start = clock.nanoTime();
     return success ->
-        (success ? outcomes.success : outcomes.failure).accept(since(start) / NANOS_PER_SECOND);
+        (success ? outcomes.success : outcomes.failure)
+            .accept(nanosSince(start) / NANOS_PER_SECOND);
   }
 
   private Outcomes outcomes(RequestKind kind) {
     return new Outcomes(
-        metrics.observe(Metric.APPLY_TIME, VERSION, kind.etcdName(), "true"),
-        metrics.observe(Metric.APPLY_TIME, VERSION, kind.etcdName(), "false"));
+        metrics.histogram(Metric.APPLY_TIME, VERSION, kind.etcdName(), "true"),
+        metrics.histogram(Metric.APPLY_TIME, VERSION, kind.etcdName(), "false"));
   }
 
   @Override
-  public Timer hash() {
+  public Timer timeHash() {
     long start = clock.nanoTime();
-    return _ -> hashes.accept(since(start) / NANOS_PER_SECOND);
+    return _ -> hashes.accept(nanosSince(start) / NANOS_PER_SECOND);
   }
 
   @Override
-  public Timer sweep() {
+  public Timer timeCompactionStep() {
     long start = clock.nanoTime();
-    return _ -> sweeps.accept(since(start) / NANOS_PER_MILLI);
+    return _ -> sweeps.accept(nanosSince(start) / NANOS_PER_MILLI);
   }
 
   @Override
-  public void compacting(boolean now) {
-    if (now && !underWay) {
-      begunAtNanos = clock.nanoTime();
-    } else if (!now && underWay) {
-      compactions.accept(since(begunAtNanos) / NANOS_PER_MILLI);
+  public void setCompactionPending(boolean pending) {
+    if (pending && !compacting) {
+      startedAtNanos = clock.nanoTime();
+    } else if (!pending && compacting) {
+      compactions.accept(nanosSince(startedAtNanos) / NANOS_PER_MILLI);
       lastUnixSeconds = Math.floor(clock.wallMillis() / MILLIS_PER_SECOND);
     }
-    underWay = now;
+    compacting = pending;
   }
 
-  private long since(long nanos) {
+  private long nanosSince(long nanos) {
     return clock.nanoTime() - nanos;
   }
 }

@@ -10,38 +10,38 @@ public interface WorkObserver {
   WorkObserver NONE =
       new WorkObserver() {
         @Override
-        public Timer request(RequestKind kind) {
+        public Timer timeRequest(RequestKind kind) {
           return _ -> {};
         }
 
         @Override
-        public Timer hash() {
+        public Timer timeHash() {
           return _ -> {};
         }
 
         @Override
-        public Timer sweep() {
+        public Timer timeCompactionStep() {
           return _ -> {};
         }
 
         @Override
-        public void compacting(boolean underWay) {}
+        public void setCompactionPending(boolean pending) {}
       };
 
   /// A running measurement.
   interface Timer {
-    void ended(boolean success);
+    void stop(boolean success);
   }
 
   /// Starts timing the application of a committed request.
-  Timer request(RequestKind kind);
+  Timer timeRequest(RequestKind kind);
 
   /// Starts timing a hash of the MVCC history.
-  Timer hash();
+  Timer timeHash();
 
   /// Starts timing an idle-time step that deletes compacted records.
-  Timer sweep();
+  Timer timeCompactionStep();
 
   /// Reports after every batch whether compacted records remain to be deleted.
-  void compacting(boolean underWay);
+  void setCompactionPending(boolean pending);
 }

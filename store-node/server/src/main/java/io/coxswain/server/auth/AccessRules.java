@@ -1,6 +1,6 @@
 package io.coxswain.server.auth;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -76,37 +76,38 @@ public final class AccessRules {
   /// Authorizes a request against the current users and roles.
   ///
   /// @throws RequestFailed if the caller lacks a permission
-  public void require(Caller caller, MessageLite request) {
+  public void authorize(Caller caller, MessageLite request) {
     if (!auth.isEnabled() || caller.isMember()) {
       return;
     }
     switch (request) {
-      case RangeRequest range -> read(caller, range.getKey(), range.getRangeEnd());
-      case WatchCreateRequest watch -> read(caller, watch.getKey(), watch.getRangeEnd());
+      case RangeRequest range -> requireRead(caller, range.getKey(), range.getRangeEnd());
+      case WatchCreateRequest watch -> requireRead(caller, watch.getKey(), watch.getRangeEnd());
       case PutRequest put -> {
-        put(caller, put);
+        authorizePut(caller, put);
         if (put.getLease() != 0) {
-          writeLease(caller, put.getLease());
+          requireLeaseWritable(caller, put.getLease());
         }
       }
-      case DeleteRangeRequest delete -> delete(caller, delete);
-      case TxnRequest txn -> requireTxn(caller, txn);
-      case LeaseGrantRequest _ -> requireSomebody(caller);
-      case LeaseRevokeRequest revoke -> writeLease(caller, revoke.getID());
-      case LeaseKeepAliveRequest renewal -> writeLease(caller, renewal.getID());
-      case LeaseTimeToLiveRequest question -> {
-        requireSomebody(caller);
-        if (question.getKeys()) {
-          readLease(caller, question.getID());
+      case DeleteRangeRequest delete -> authorizeDelete(caller, delete);
+      case TxnRequest txn -> authorizeTxn(caller, txn);
+      case LeaseGrantRequest _ -> requireAuthenticated(caller);
+      case LeaseRevokeRequest revoke -> requireLeaseWritable(caller, revoke.getID());
+      case LeaseKeepAliveRequest renewal -> requireLeaseWritable(caller, renewal.getID());
+      case LeaseTimeToLiveRequest timeToLive -> {
+        requireAuthenticated(caller);
+        if (timeToLive.getKeys()) {
+          requireLeaseReadable(caller, timeToLive.getID());
         }
       }
-      case AlarmRequest alarm when alarm.getAction() == AlarmAction.GET -> requireSomebody(caller);
+      case AlarmRequest alarm when alarm.getAction() == AlarmAction.GET ->
+          requireAuthenticated(caller);
       case AuthUserGetRequest user when user.getName().equals(caller.user()) ->
-          requireSomebody(caller);
-      case AuthRoleGetRequest role when holds(caller, role.getRoleBytes()) -> {}
+          requireAuthenticated(caller);
+      case AuthRoleGetRequest role when hasRole(caller, role.getRoleBytes()) -> {}
       case AuthStatusRequest _ -> {}
       // The password was verified at the caller's auth revision, which must still be current.
-      case InternalAuthenticateRequest _ -> requireUpToDate(caller);
+      case InternalAuthenticateRequest _ -> requireCurrentAuthRevision(caller);
       default -> requireRoot(caller);
     }
   }
@@ -114,17 +115,17 @@ public final class AccessRules {
   /// Authorizes a transaction.
   ///
   /// @return the estimated time that checking its leases takes, in nanoseconds
-  public long requireTxn(Caller caller, TxnRequest txn) {
+  public long authorizeTxn(Caller caller, TxnRequest txn) {
     if (!auth.isEnabled() || caller.isMember()) {
       return 0;
     }
-    txn(caller, txn);
-    return writeLeases(caller, txn);
+    authorizeTxnKeys(caller, txn);
+    return requireLeasesWritable(caller, txn);
   }
 
   /// @throws RequestFailed if authentication is enabled and the caller is anonymous
-  public void requireSomebody(Caller caller) {
-    refuseIf(auth.isEnabled() && !caller.isKnown(), WireError.USER_EMPTY);
+  public void requireAuthenticated(Caller caller) {
+    rejectIf(auth.isEnabled() && !caller.isAuthenticated(), WireError.USER_EMPTY);
   }
 
   /// @throws RequestFailed if the caller doesn't hold the role `root`
@@ -132,40 +133,40 @@ public final class AccessRules {
     if (!auth.isEnabled() || caller.isMember()) {
       return;
     }
-    refuseIf(caller.user().isEmpty(), WireError.USER_EMPTY);
-    Permissions held =
+    rejectIf(caller.user().isEmpty(), WireError.USER_EMPTY);
+    Permissions granted =
         auth.permissions(caller.user())
             .orElseThrow(() -> new RequestFailed(WireError.USER_NOT_FOUND));
-    refuseIf(!held.isRoot(), WireError.PERMISSION_DENIED);
+    rejectIf(!granted.isRoot(), WireError.PERMISSION_DENIED);
   }
 
-  private void requireUpToDate(Caller caller) {
-    refuseIf(!caller.isKnown(), WireError.USER_EMPTY);
-    refuseIf(caller.authRevision() < auth.revision(), WireError.AUTH_OLD_REVISION);
+  private void requireCurrentAuthRevision(Caller caller) {
+    rejectIf(!caller.isAuthenticated(), WireError.USER_EMPTY);
+    rejectIf(caller.authRevision() < auth.revision(), WireError.AUTH_OLD_REVISION);
   }
 
-  private boolean holds(Caller caller, ByteString role) {
+  private boolean hasRole(Caller caller, ByteString role) {
     return auth.rolesOf(caller.user()).contains(role);
   }
 
   private Permissions permissions(Caller caller) {
-    requireUpToDate(caller);
+    requireCurrentAuthRevision(caller);
     return auth.permissions(caller.user())
         .orElseThrow(() -> new RequestFailed(WireError.PERMISSION_DENIED));
   }
 
-  private void read(Caller caller, ByteString key, ByteString rangeEnd) {
-    refuseIf(!permissions(caller).mayRead(key, rangeEnd), WireError.PERMISSION_DENIED);
+  private void requireRead(Caller caller, ByteString key, ByteString rangeEnd) {
+    rejectIf(!permissions(caller).mayRead(key, rangeEnd), WireError.PERMISSION_DENIED);
   }
 
-  private void write(Caller caller, ByteString key, ByteString rangeEnd) {
-    refuseIf(!permissions(caller).mayWrite(key, rangeEnd), WireError.PERMISSION_DENIED);
+  private void requireWrite(Caller caller, ByteString key, ByteString rangeEnd) {
+    rejectIf(!permissions(caller).mayWrite(key, rangeEnd), WireError.PERMISSION_DENIED);
   }
 
   /// Requires read permission on every key of a lease.
   ///
   /// @throws RequestFailed if the caller lacks it
-  public void readLease(Caller caller, long lease) {
+  public void requireLeaseReadable(Caller caller, long lease) {
     if (auth.isEnabled()) {
       checkLease(caller, lease, Permissions::readable);
     }
@@ -173,20 +174,20 @@ public final class AccessRules {
 
   /// Requires write permission on every key of a lease. A put with a lease needs this too, or its
   /// caller could attach a key to a lease that other users depend on.
-  private void writeLease(Caller caller, long lease) {
-    requireSomebody(caller);
+  private void requireLeaseWritable(Caller caller, long lease) {
+    requireAuthenticated(caller);
     checkLease(caller, lease, Permissions::writable);
   }
 
   /// Checks each lease once, however many puts name it.
-  private long writeLeases(Caller caller, TxnRequest txn) {
+  private long requireLeasesWritable(Caller caller, TxnRequest txn) {
     Set<Long> leases = new LinkedHashSet<>();
     collectLeases(txn, leases);
     long nanos = 0;
     for (long lease : leases) {
       nanos += checkLease(caller, lease, Permissions::writable);
       if (nanos > txnNanosMax) {
-        throw RequestFailed.advising(
+        throw RequestFailed.withAdvice(
             WireError.REQUEST_TOO_LARGE,
             "authorizing the keys of the transaction's leases takes too long; use fewer leases in"
                 + " one transaction, or grant prefixes instead of single keys");
@@ -218,8 +219,8 @@ public final class AccessRules {
     if (keys.isEmpty()) {
       return 0;
     }
-    Permissions held = permissions(caller);
-    if (held.isRoot()) {
+    Permissions granted = permissions(caller);
+    if (granted.isRoot()) {
       return 0;
     }
     long nanos = 0;
@@ -228,7 +229,7 @@ public final class AccessRules {
       nanos += LOOKUP_NANOS + LOOKUP_NANOS_PER_BYTE * key.size();
       KeyRange range =
           permitted
-              .apply(held)
+              .apply(granted)
               .rangeContaining(key)
               .orElseThrow(() -> new RequestFailed(WireError.PERMISSION_DENIED));
       key = range.to().map(keys::ceiling).orElse(null);
@@ -236,34 +237,34 @@ public final class AccessRules {
     return nanos;
   }
 
-  private void put(Caller caller, PutRequest put) {
-    write(caller, put.getKey(), ByteString.EMPTY);
+  private void authorizePut(Caller caller, PutRequest put) {
+    requireWrite(caller, put.getKey(), ByteString.EMPTY);
     if (put.getPrevKv()) {
-      read(caller, put.getKey(), ByteString.EMPTY);
+      requireRead(caller, put.getKey(), ByteString.EMPTY);
     }
   }
 
-  private void delete(Caller caller, DeleteRangeRequest delete) {
-    write(caller, delete.getKey(), delete.getRangeEnd());
+  private void authorizeDelete(Caller caller, DeleteRangeRequest delete) {
+    requireWrite(caller, delete.getKey(), delete.getRangeEnd());
     if (delete.getPrevKv()) {
-      read(caller, delete.getKey(), delete.getRangeEnd());
+      requireRead(caller, delete.getKey(), delete.getRangeEnd());
     }
   }
 
-  private void txn(Caller caller, TxnRequest txn) {
+  private void authorizeTxnKeys(Caller caller, TxnRequest txn) {
     for (Compare compare : txn.getCompareList()) {
-      read(caller, compare.getKey(), compare.getRangeEnd());
+      requireRead(caller, compare.getKey(), compare.getRangeEnd());
     }
-    txn.getSuccessList().forEach(operation -> operation(caller, operation));
-    txn.getFailureList().forEach(operation -> operation(caller, operation));
+    txn.getSuccessList().forEach(operation -> authorizeOperation(caller, operation));
+    txn.getFailureList().forEach(operation -> authorizeOperation(caller, operation));
   }
 
-  private void operation(Caller caller, RequestOp operation) {
+  private void authorizeOperation(Caller caller, RequestOp operation) {
     switch (operation.getRequestCase()) {
-      case REQUEST_RANGE -> require(caller, operation.getRequestRange());
-      case REQUEST_PUT -> put(caller, operation.getRequestPut());
-      case REQUEST_DELETE_RANGE -> delete(caller, operation.getRequestDeleteRange());
-      case REQUEST_TXN -> txn(caller, operation.getRequestTxn());
+      case REQUEST_RANGE -> authorize(caller, operation.getRequestRange());
+      case REQUEST_PUT -> authorizePut(caller, operation.getRequestPut());
+      case REQUEST_DELETE_RANGE -> authorizeDelete(caller, operation.getRequestDeleteRange());
+      case REQUEST_TXN -> authorizeTxnKeys(caller, operation.getRequestTxn());
       case REQUEST_NOT_SET -> {}
     }
   }

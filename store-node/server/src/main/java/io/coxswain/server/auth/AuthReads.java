@@ -31,8 +31,8 @@ public interface AuthReads {
   SimpleTokens tokens();
 
   /// @param hash the bcrypt hash; if it is empty, no password matches
-  /// @param none whether the user was created with `no_password`, to authenticate by certificate
-  record Password(String hash, boolean none) {}
+  /// @param noPassword whether the user was created with `no_password`, to authenticate by certificate
+  record Password(String hash, boolean noPassword) {}
 
   /// @throws io.coxswain.server.contract.RequestFailed if there is no such user
   AuthUserGetResponse user(AuthUserGetRequest request);

@@ -1,6 +1,6 @@
 package io.coxswain.server.auth;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -81,7 +81,7 @@ public final class AuthStore implements AuthReads {
   final Records<User> users = new Records<>("user/", User.parser(), User::getRolesCount);
   final Records<Role> roles = new Records<>("role/", Role.parser(), Role::getKeyPermissionCount);
   private final AtomicLong revision = new AtomicLong(1);
-  private final KnownPermissions permissions = new KnownPermissions(this::permissionsNow);
+  private final KnownPermissions permissions = new KnownPermissions(this::computePermissions);
   private final SimpleTokens tokens = new SimpleTokens();
   private volatile boolean enabled;
 
@@ -110,10 +110,10 @@ public final class AuthStore implements AuthReads {
 
   @Override
   public Optional<Permissions> permissions(String user) {
-    return permissions.of(user, revision.get());
+    return permissions.get(user, revision.get());
   }
 
-  private Optional<Permissions> permissionsNow(String name) {
+  private Optional<Permissions> computePermissions(String name) {
     return find(name)
         .map(user ->
             Permissions.of(
@@ -143,8 +143,8 @@ public final class AuthStore implements AuthReads {
   }
 
   /// Returns the approximate memory of the users and roles. Thread-safe.
-  public long bytes() {
-    return users.bytes() + roles.bytes();
+  public long memoryBytes() {
+    return users.memoryBytes() + roles.memoryBytes();
   }
 
   /// Applies one auth request. Only the applier may call it.
@@ -153,14 +153,14 @@ public final class AuthStore implements AuthReads {
   /// @param index the log index of the entry
   /// @return etcd's response without its header
   /// @throws RequestFailed if the request is rejected, in which case nothing is changed
-  public MessageLite carryOut(MessageLite request, long index, StateStore.Batch batch) {
+  public MessageLite apply(MessageLite request, long index, StateStore.Batch batch) {
     return switch (request) {
       case AuthEnableRequest _ -> enable(batch);
       case AuthDisableRequest _ -> disable(batch);
       case InternalAuthenticateRequest login -> logIn(login, index);
       case AuthUserAddRequest add -> add(add, batch);
       case AuthUserDeleteRequest delete -> delete(delete, batch);
-      case AuthUserChangePasswordRequest change -> change(change, batch);
+      case AuthUserChangePasswordRequest change -> changePassword(change, batch);
       case AuthUserGrantRoleRequest grant -> grant(grant, batch);
       case AuthUserRevokeRoleRequest revoke -> revoke(revoke, batch);
       case AuthRoleAddRequest add -> add(add, batch);
@@ -186,14 +186,14 @@ public final class AuthStore implements AuthReads {
       enabled = false;
       batch.delete(Family.AUTH, ENABLED);
       tokens.clear();
-      changed(batch);
+      incrementRevision(batch);
     }
     return AuthDisableResponse.getDefaultInstance();
   }
 
   /// Registers the token of a login on every member. The proposer has verified the password.
   private AuthenticateResponse logIn(InternalAuthenticateRequest login, long index) {
-    refuseIf(!enabled, WireError.AUTH_NOT_ENABLED);
+    rejectIf(!enabled, WireError.AUTH_NOT_ENABLED);
     var _ = requireUser(login.getNameBytes());
     String token = login.getSimpleToken() + "." + index;
     tokens.add(token, login.getName());
@@ -201,38 +201,38 @@ public final class AuthStore implements AuthReads {
   }
 
   private AuthUserAddResponse add(AuthUserAddRequest request, StateStore.Batch batch) {
-    refuseIf(request.getName().isEmpty(), WireError.USER_EMPTY);
+    rejectIf(request.getName().isEmpty(), WireError.USER_EMPTY);
     ByteString name = request.getNameBytes();
-    refuseIf(users.find(name) != null, WireError.USER_ALREADY_EXIST);
+    rejectIf(users.find(name) != null, WireError.USER_ALREADY_EXIST);
     User.Builder user = User.newBuilder().setName(name).setOptions(request.getOptions());
     if (!request.getOptions().getNoPassword()) {
-      user.setPassword(decoded(request.getHashedPassword()));
+      user.setPassword(decodeHash(request.getHashedPassword()));
     }
     users.put(batch, name, user.build());
-    changed(batch);
+    incrementRevision(batch);
     return AuthUserAddResponse.getDefaultInstance();
   }
 
   private AuthUserDeleteResponse delete(AuthUserDeleteRequest request, StateStore.Batch batch) {
     ByteString name = request.getNameBytes();
-    refuseIf(enabled && request.getName().equals(ROOT), WireError.INVALID_AUTH_MGMT);
+    rejectIf(enabled && request.getName().equals(ROOT), WireError.INVALID_AUTH_MGMT);
     var _ = requireUser(name);
     users.delete(batch, name);
     tokens.removeAllOf(request.getName());
-    changed(batch);
+    incrementRevision(batch);
     return AuthUserDeleteResponse.getDefaultInstance();
   }
 
-  private AuthUserChangePasswordResponse change(
+  private AuthUserChangePasswordResponse changePassword(
       AuthUserChangePasswordRequest request, StateStore.Batch batch) {
     ByteString name = request.getNameBytes();
     User user = requireUser(name);
     if (!user.getOptions().getNoPassword()) {
-      ByteString password = decoded(request.getHashedPassword());
+      ByteString password = decodeHash(request.getHashedPassword());
       users.put(batch, name, user.toBuilder().setPassword(password).build());
     }
     tokens.removeAllOf(request.getName());
-    changed(batch);
+    incrementRevision(batch);
     return AuthUserChangePasswordResponse.getDefaultInstance();
   }
 
@@ -248,20 +248,20 @@ public final class AuthStore implements AuthReads {
       held.add(request.getRole());
       held.sort(Comparator.comparing(ByteString::copyFromUtf8, ORDER));
       users.put(batch, user.getName(), withRoles(user, held));
-      changed(batch);
+      incrementRevision(batch);
     }
     return AuthUserGrantRoleResponse.getDefaultInstance();
   }
 
   private AuthUserRevokeRoleResponse revoke(
       AuthUserRevokeRoleRequest request, StateStore.Batch batch) {
-    refuseIf(
+    rejectIf(
         enabled && request.getName().equals(ROOT) && request.getRole().equals(ROOT),
         WireError.INVALID_AUTH_MGMT);
     User user = requireUser(request.getNameBytes());
-    refuseIf(!user.getRolesList().contains(request.getRole()), WireError.ROLE_NOT_GRANTED);
+    rejectIf(!user.getRolesList().contains(request.getRole()), WireError.ROLE_NOT_GRANTED);
     revoke(user, request.getRole(), batch);
-    changed(batch);
+    incrementRevision(batch);
     return AuthUserRevokeRoleResponse.getDefaultInstance();
   }
 
@@ -276,17 +276,17 @@ public final class AuthStore implements AuthReads {
   }
 
   private AuthRoleAddResponse add(AuthRoleAddRequest request, StateStore.Batch batch) {
-    refuseIf(request.getName().isEmpty(), WireError.ROLE_EMPTY);
+    rejectIf(request.getName().isEmpty(), WireError.ROLE_EMPTY);
     ByteString name = request.getNameBytes();
-    refuseIf(roles.find(name) != null, WireError.ROLE_ALREADY_EXIST);
+    rejectIf(roles.find(name) != null, WireError.ROLE_ALREADY_EXIST);
     roles.put(batch, name, Role.newBuilder().setName(name).build());
-    changed(batch);
+    incrementRevision(batch);
     return AuthRoleAddResponse.getDefaultInstance();
   }
 
   /// Deletes a role and revokes it from all users.
   private AuthRoleDeleteResponse delete(AuthRoleDeleteRequest request, StateStore.Batch batch) {
-    refuseIf(enabled && request.getRole().equals(ROOT), WireError.INVALID_AUTH_MGMT);
+    rejectIf(enabled && request.getRole().equals(ROOT), WireError.INVALID_AUTH_MGMT);
     var _ = requireRole(request.getRoleBytes());
     roles.delete(batch, request.getRoleBytes());
     for (User user : users.all()) {
@@ -294,21 +294,21 @@ public final class AuthStore implements AuthReads {
         revoke(user, request.getRole(), batch);
       }
     }
-    changed(batch);
+    incrementRevision(batch);
     return AuthRoleDeleteResponse.getDefaultInstance();
   }
 
   private AuthRoleGrantPermissionResponse grant(
       AuthRoleGrantPermissionRequest request, StateStore.Batch batch) {
-    refuseIf(!request.hasPerm(), WireError.PERMISSION_NOT_GIVEN);
+    rejectIf(!request.hasPerm(), WireError.PERMISSION_NOT_GIVEN);
     Permission granted = request.getPerm();
-    refuseIf(!isRange(granted.getKey(), granted.getRangeEnd()), WireError.INVALID_AUTH_MGMT);
+    rejectIf(!isValidRange(granted.getKey(), granted.getRangeEnd()), WireError.INVALID_AUTH_MGMT);
     Role role = requireRole(request.getNameBytes());
-    List<Permission> all = without(role, granted.getKey(), granted.getRangeEnd());
+    List<Permission> all = permissionsWithout(role, granted.getKey(), granted.getRangeEnd());
     all.add(granted);
     all.sort(Comparator.comparing(Permission::getKey, ORDER));
     roles.put(batch, role.getName(), withPermissions(role, all));
-    changed(batch);
+    incrementRevision(batch);
     return AuthRoleGrantPermissionResponse.getDefaultInstance();
   }
 
@@ -316,14 +316,15 @@ public final class AuthStore implements AuthReads {
   private AuthRoleRevokePermissionResponse revoke(
       AuthRoleRevokePermissionRequest request, StateStore.Batch batch) {
     Role role = requireRole(request.getRoleBytes());
-    List<Permission> rest = without(role, request.getKey(), request.getRangeEnd());
-    refuseIf(rest.size() == role.getKeyPermissionCount(), WireError.PERMISSION_NOT_GRANTED);
+    List<Permission> rest = permissionsWithout(role, request.getKey(), request.getRangeEnd());
+    rejectIf(rest.size() == role.getKeyPermissionCount(), WireError.PERMISSION_NOT_GRANTED);
     roles.put(batch, role.getName(), withPermissions(role, rest));
-    changed(batch);
+    incrementRevision(batch);
     return AuthRoleRevokePermissionResponse.getDefaultInstance();
   }
 
-  private static List<Permission> without(Role role, ByteString key, ByteString rangeEnd) {
+  private static List<Permission> permissionsWithout(
+      Role role, ByteString key, ByteString rangeEnd) {
     List<Permission> rest = new ArrayList<>(role.getKeyPermissionList());
     rest.removeIf(each -> each.getKey().equals(key) && each.getRangeEnd().equals(rangeEnd));
     return rest;
@@ -333,7 +334,7 @@ public final class AuthStore implements AuthReads {
     return role.toBuilder().clearKeyPermission().addAllKeyPermission(permissions).build();
   }
 
-  private static boolean isRange(ByteString key, ByteString rangeEnd) {
+  private static boolean isValidRange(ByteString key, ByteString rangeEnd) {
     return !key.isEmpty()
         && (rangeEnd.isEmpty() || rangeEnd.equals(TO_THE_END) || ORDER.compare(key, rangeEnd) < 0);
   }
@@ -347,9 +348,9 @@ public final class AuthStore implements AuthReads {
 
   @Override
   public AuthUserListResponse users() {
-    AuthUserListResponse.Builder answer = AuthUserListResponse.newBuilder();
-    users.names().forEach(answer::addUsersBytes);
-    return answer.build();
+    AuthUserListResponse.Builder response = AuthUserListResponse.newBuilder();
+    users.names().forEach(response::addUsersBytes);
+    return response.build();
   }
 
   @Override
@@ -363,9 +364,9 @@ public final class AuthStore implements AuthReads {
 
   @Override
   public AuthRoleListResponse roles() {
-    AuthRoleListResponse.Builder answer = AuthRoleListResponse.newBuilder();
-    roles.names().forEach(answer::addRolesBytes);
-    return answer.build();
+    AuthRoleListResponse.Builder response = AuthRoleListResponse.newBuilder();
+    roles.names().forEach(response::addRolesBytes);
+    return response.build();
   }
 
   private void requireRoot() {
@@ -373,7 +374,7 @@ public final class AuthStore implements AuthReads {
     if (root == null) {
       throw new RequestFailed(WireError.ROOT_USER_NOT_EXIST);
     }
-    refuseIf(!root.getRolesList().contains(ROOT), WireError.ROOT_ROLE_NOT_EXIST);
+    rejectIf(!root.getRolesList().contains(ROOT), WireError.ROOT_ROLE_NOT_EXIST);
   }
 
   private Optional<User> find(String name) {
@@ -396,12 +397,12 @@ public final class AuthStore implements AuthReads {
     return role;
   }
 
-  private void changed(StateStore.Batch batch) {
+  private void incrementRevision(StateStore.Batch batch) {
     byte[] next = ByteBuffer.allocate(Long.BYTES).putLong(revision.incrementAndGet()).array();
     batch.put(Family.AUTH, REVISION, next);
   }
 
-  private static ByteString decoded(String hash) {
+  private static ByteString decodeHash(String hash) {
     try {
       return ByteString.copyFrom(Base64.getDecoder().decode(hash));
     } catch (IllegalArgumentException noBase64) {

@@ -126,8 +126,9 @@ final class HashQueue {
     if (++waiting > WAITING_MAX) {
       FairQueue<Job<?>> address =
           largest(
-              byAddress.values(), queue -> queue.lines().stream().mapToInt(Collection::size).sum());
-      Job<?> newest = largest(address.lines(), Collection::size).getLast();
+              byAddress.values(),
+              queue -> queue.holderQueues().stream().mapToInt(Collection::size).sum());
+      Job<?> newest = largest(address.holderQueues(), Collection::size).getLast();
       remove(newest);
       rejected.add(newest.result);
     }
@@ -165,16 +166,16 @@ final class HashQueue {
   private void runNext() {
     Job<?> job = next();
     if (job != null) {
-      pacing.run(payerOf(job), Work.FAILED_LOGIN, () -> finish(job, job.run()));
+      pacing.run(holderToCharge(job), Work.FAILED_LOGIN, () -> finish(job, job.run()));
       executor.execute(this::runNext);
     }
   }
 
   private synchronized @Nullable Job<?> next() {
     for (FairQueue<Job<?>> address : byAddress.values()) {
-      for (SequencedSet<Job<?>> line : address.lines()) {
-        if (!pacing.mustWait(payerOf(line.getFirst()), Work.FAILED_LOGIN)) {
-          return line.getFirst();
+      for (SequencedSet<Job<?>> jobs : address.holderQueues()) {
+        if (!pacing.mustWait(holderToCharge(jobs.getFirst()), Work.FAILED_LOGIN)) {
+          return jobs.getFirst();
         }
       }
     }
@@ -182,7 +183,7 @@ final class HashQueue {
     return null;
   }
 
-  private synchronized Holder payerOf(Job<?> job) {
+  private synchronized Holder holderToCharge(Job<?> job) {
     return failed.contains(job.connection) ? job.holder : Holder.INTERNAL;
   }
 
@@ -195,7 +196,7 @@ final class HashQueue {
     remove(job);
     FairQueue<Job<?>> queue = byAddress.get(job.address);
     if (usedTurn && queue != null) {
-      queue.served(job.connection, job);
+      queue.markServed(job.connection, job);
       byAddress.putLast(job.address, queue);
     }
   }

@@ -15,7 +15,7 @@ import org.jose4j.keys.HmacKey;
 /// The keys that sign and verify JWTs.
 ///
 /// @param signing empty if this member only verifies tokens that are issued elsewhere
-record JwtKeys(Optional<Key> signing, Key checking) {
+record JwtKeys(Optional<Key> signing, Key verification) {
 
   /// @throws ConfigRefused if the files can't be used
   static JwtKeys read(TokenSettings.Jwt settings, HostFiles files) {
@@ -33,18 +33,19 @@ record JwtKeys(Optional<Key> signing, Key checking) {
       if (settings.privateKey().isEmpty()) {
         return new JwtKeys(
             Optional.empty(),
-            suitable(pem.publicKey(settings.publicKey()), settings.publicKey(), settings.method()));
+            requireKeyType(
+                pem.publicKey(settings.publicKey()), settings.publicKey(), settings.method()));
       }
-      Key checking =
-          suitable(
+      Key verification =
+          requireKeyType(
               pem.publicKeyOf(settings.privateKey()), settings.privateKey(), settings.method());
       if (!settings.publicKey().isEmpty()
-          && !checking.equals(pem.publicKey(settings.publicKey()))) {
+          && !verification.equals(pem.publicKey(settings.publicKey()))) {
         throw new ConfigRefused(
             "auth: public and private keys don't match: --auth-token names %s and %s."
                 .formatted(settings.publicKey(), settings.privateKey()));
       }
-      return new JwtKeys(Optional.of(pem.key(settings.privateKey())), checking);
+      return new JwtKeys(Optional.of(pem.key(settings.privateKey())), verification);
     } catch (IOException unreadable) {
       throw new ConfigRefused(
           "auth: missing key data: a key in --auth-token cannot be used: "
@@ -52,14 +53,14 @@ record JwtKeys(Optional<Key> signing, Key checking) {
     }
   }
 
-  private static Key suitable(Key key, String path, String method) throws IOException {
-    boolean suits =
+  private static Key requireKeyType(Key key, String path, String method) throws IOException {
+    boolean matches =
         switch (method.substring(0, 2)) {
           case "ES" -> key instanceof ECKey;
           case "Ed" -> key instanceof EdECKey;
           default -> key instanceof RSAKey;
         };
-    if (!suits) {
+    if (!matches) {
       throw new IOException(
           "%s holds an %s key, which does not suit sign-method=%s"
               .formatted(path, key.getAlgorithm(), method));

@@ -42,16 +42,16 @@ public final class JwtTokenProvider implements TokenProvider {
 
   @Override
   public Caller callerOf(String token, AuthReads auth) {
-    requireStrict(token);
+    requireStrictBase64(token);
     try {
       JsonWebSignature signed = new JsonWebSignature();
       signed.setAlgorithmConstraints(
           new AlgorithmConstraints(ConstraintType.PERMIT, settings.method()));
       signed.setDoKeyValidation(false); // etcd accepts shorter keys than the RFC allows
       signed.setCompactSerialization(token);
-      signed.setKey(keys.checking());
+      signed.setKey(keys.verification());
       Map<String, Object> claims = JsonUtil.parseJson(signed.getPayload());
-      if (isCurrent(claims)
+      if (isWithinValidity(claims)
           && claims.get(USER) instanceof String user
           && claims.get(REVISION) instanceof Number revision
           && revision.longValue() > 0
@@ -65,7 +65,7 @@ public final class JwtTokenProvider implements TokenProvider {
   }
 
   /// Checks the `exp` and `nbf` claims. Both are optional, but must be numbers if present.
-  private boolean isCurrent(Map<String, Object> claims) {
+  private boolean isWithinValidity(Map<String, Object> claims) {
     long now = clock.wallMillis();
     return claims.getOrDefault(EXPIRY, Double.MAX_VALUE) instanceof Number end
         && claims.getOrDefault(NOT_BEFORE, 0) instanceof Number start
@@ -75,7 +75,7 @@ public final class JwtTokenProvider implements TokenProvider {
 
   /// Rejects invalid base64url. The JOSE library ignores trailing garbage, so one token would
   /// otherwise have many valid spellings.
-  private static void requireStrict(String token) {
+  private static void requireStrictBase64(String token) {
     try {
       for (String part : token.split("\\.", -1)) {
         var _ = Base64.getUrlDecoder().decode(part);

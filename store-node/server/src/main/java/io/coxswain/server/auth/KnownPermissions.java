@@ -13,7 +13,7 @@ final class KnownPermissions {
   private static final int RANGES_MAX = 100_000;
 
   private final Function<String, Optional<Permissions>> source;
-  private volatile Known known = new Known(0);
+  private volatile Known cache = new Known(0);
 
   /// The cache of one auth revision.
   private static final class Known {
@@ -31,20 +31,20 @@ final class KnownPermissions {
     this.source = source;
   }
 
-  Optional<Permissions> of(String user, long revision) {
-    Known present = known;
-    if (present.revision != revision || present.ranges.get() > RANGES_MAX) {
-      present = new Known(revision);
-      known = present;
+  Optional<Permissions> get(String user, long revision) {
+    Known current = cache;
+    if (current.revision != revision || current.ranges.get() > RANGES_MAX) {
+      current = new Known(revision);
+      cache = current;
     }
-    Permissions held = present.byUser.get(user);
-    if (held != null) {
-      return Optional.of(held);
+    Permissions cached = current.byUser.get(user);
+    if (cached != null) {
+      return Optional.of(cached);
     }
     Optional<Permissions> found = source.apply(user);
     if (found.isPresent()) {
-      present.byUser.put(user, found.get());
-      present.ranges.addAndGet(found.get().size() + 1);
+      current.byUser.put(user, found.get());
+      current.ranges.addAndGet(found.get().size() + 1);
     }
     return found;
   }

@@ -23,17 +23,17 @@ public final class PasswordHasher {
   private static final int PASSWORD_BYTES_MAX = 72;
 
   private final HashQueue queue;
-  private final Randomness secret;
+  private final Randomness secureRandom;
   private final int cost;
-  private final RightPasswords right;
+  private final RightPasswords verified;
 
   /// @param executor runs the slow hashing tasks, which are submitted one at a time
-  /// @param secret a cryptographically secure random source
+  /// @param secureRandom a cryptographically secure random source
   /// @param cost the bcrypt cost of new hashes (log2 of the rounds), from 4 to 31
-  public PasswordHasher(Executor executor, Randomness secret, int cost, Pacing pacing) {
+  public PasswordHasher(Executor executor, Randomness secureRandom, int cost, Pacing pacing) {
     this.queue = new HashQueue(executor, pacing);
-    this.secret = secret;
-    this.right = new RightPasswords(secret);
+    this.secureRandom = secureRandom;
+    this.verified = new RightPasswords(secureRandom);
     this.cost = cost;
   }
 
@@ -51,8 +51,8 @@ public final class PasswordHasher {
     }
     byte[] salt =
         ByteBuffer.allocate(SALT_BYTES)
-            .putLong(secret.nextLong())
-            .putLong(secret.nextLong())
+            .putLong(secureRandom.nextLong())
+            .putLong(secureRandom.nextLong())
             .array();
     return queue.submit(
         call,
@@ -69,12 +69,12 @@ public final class PasswordHasher {
   public CompletableFuture<Boolean> matches(PasswordCall call, String password, String hash) {
     byte[] whole = password.getBytes(UTF_8);
     byte[] bytes = Arrays.copyOf(whole, Math.min(whole.length, PASSWORD_BYTES_MAX));
-    if (right.containsOrForget(hash, bytes)) {
+    if (verified.matchesOrEvict(hash, bytes)) {
       return CompletableFuture.completedFuture(true);
     }
     // An earlier login in the queue may verify the same password.
     Supplier<Optional<Boolean>> cached =
-        () -> right.contains(hash, bytes) ? Optional.of(true) : Optional.empty();
+        () -> verified.contains(hash, bytes) ? Optional.of(true) : Optional.empty();
     return queue.submit(
         call,
         cached,
@@ -85,7 +85,7 @@ public final class PasswordHasher {
           }
           boolean matches = OpenBSDBCrypt.checkPassword(hash, bytes);
           if (matches) {
-            right.add(hash, bytes);
+            verified.add(hash, bytes);
           }
           return matches;
         });

@@ -75,7 +75,7 @@ final class Records<T extends MessageLite> {
   }
 
   /// Returns the approximate memory of all records.
-  long bytes() {
+  long memoryBytes() {
     return bytes.get();
   }
 
@@ -89,21 +89,21 @@ final class Records<T extends MessageLite> {
       throw new RequestFailed(WireError.NO_SPACE);
     }
     byte[] stored = record.toByteArray();
-    byName.put(ByteString.copyFrom(name.toByteArray()), reread(stored));
+    byName.put(ByteString.copyFrom(name.toByteArray()), parseCopy(stored));
     bytes.addAndGet(growth);
     batch.put(Family.AUTH, keyOf(name), stored);
   }
 
   void delete(StateStore.Batch batch, ByteString name) {
-    T gone = byName.remove(name);
-    if (gone != null) {
-      bytes.addAndGet(-bytesOf(gone));
+    T removed = byName.remove(name);
+    if (removed != null) {
+      bytes.addAndGet(-bytesOf(removed));
       batch.delete(Family.AUTH, keyOf(name));
     }
   }
 
   /// Parses a copy of a record, so that the table does not retain the bytes of the log entry.
-  private T reread(byte[] stored) {
+  private T parseCopy(byte[] stored) {
     try {
       return parser.parseFrom(stored);
     } catch (InvalidProtocolBufferException impossible) {

@@ -29,13 +29,13 @@ final class RightPasswords {
         }
       };
 
-  /// @param secret a cryptographically secure random source
-  RightPasswords(Randomness secret) {
-    ByteBuffer drawn = ByteBuffer.allocate(KEY_BYTES);
-    while (drawn.hasRemaining()) {
-      drawn.putLong(secret.nextLong());
+  /// @param secureRandom a cryptographically secure random source
+  RightPasswords(Randomness secureRandom) {
+    ByteBuffer keyBytes = ByteBuffer.allocate(KEY_BYTES);
+    while (keyBytes.hasRemaining()) {
+      keyBytes.putLong(secureRandom.nextLong());
     }
-    key = new SecretKeySpec(drawn.array(), ALGORITHM);
+    key = new SecretKeySpec(keyBytes.array(), ALGORITHM);
   }
 
   /// @param hash the bcrypt hash, which is salted and therefore unique to the user
@@ -49,7 +49,7 @@ final class RightPasswords {
   /// Checks a password before the caller has waited in the hash queue. A wrong password evicts the
   /// entry, and only a bcrypt run restores it. Otherwise an attacker could test guesses at no cost,
   /// by cancelling every login that does not succeed at once.
-  boolean containsOrForget(String hash, byte[] password) {
+  boolean matchesOrEvict(String hash, byte[] password) {
     byte[] digest = digest(hash, password);
     synchronized (byHash) {
       return byHash.computeIfPresent(

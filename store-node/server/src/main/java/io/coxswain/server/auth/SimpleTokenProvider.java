@@ -19,14 +19,14 @@ public final class SimpleTokenProvider implements TokenProvider {
   private static final int LENGTH = 16;
 
   private final Clock clock;
-  private final Randomness secret;
+  private final Randomness secureRandom;
   private final long ttlNanos;
 
-  /// @param secret a cryptographically secure random source
+  /// @param secureRandom a cryptographically secure random source
   /// @param ttl the idle time after which a token expires, tracked separately by each member
-  public SimpleTokenProvider(Clock clock, Randomness secret, Duration ttl) {
+  public SimpleTokenProvider(Clock clock, Randomness secureRandom, Duration ttl) {
     this.clock = clock;
-    this.secret = secret;
+    this.secureRandom = secureRandom;
     this.ttlNanos = ttl.toNanos();
   }
 
@@ -36,7 +36,7 @@ public final class SimpleTokenProvider implements TokenProvider {
   public Caller callerOf(String token, AuthReads auth) {
     long revision = auth.revision();
     return auth.tokens()
-        .use(token, clock.nanoTime())
+        .findAndRenew(token, clock.nanoTime())
         .map(user -> new Caller(user, revision))
         .orElseThrow(() -> new RequestFailed(WireError.INVALID_AUTH_TOKEN));
   }
@@ -46,18 +46,18 @@ public final class SimpleTokenProvider implements TokenProvider {
     InternalAuthenticateRequest login =
         InternalAuthenticateRequest.newBuilder()
             .setName(user.user())
-            .setSimpleToken(letters())
+            .setSimpleToken(randomLetters())
             .build();
     return proposals
         .propose(user, RequestKind.AUTHENTICATE, login)
         .thenApply(applied -> ((AuthenticateResponse) applied.response()).getToken());
   }
 
-  private String letters() {
+  private String randomLetters() {
     StringBuilder letters = new StringBuilder(LENGTH);
     for (int i = 0; i < LENGTH; i++) {
       letters.append(
-          LETTERS.charAt((int) Long.remainderUnsigned(secret.nextLong(), LETTERS.length())));
+          LETTERS.charAt((int) Long.remainderUnsigned(secureRandom.nextLong(), LETTERS.length())));
     }
     return letters.toString();
   }

@@ -59,7 +59,7 @@ public final class SimpleTokens {
   }
 
   /// Returns the user of a token, and resets the token's idle time.
-  Optional<String> use(String name, long nowNanos) {
+  Optional<String> findAndRenew(String name, long nowNanos) {
     Token token = tokens.get(name);
     if (token == null) {
       return Optional.empty();
@@ -70,7 +70,7 @@ public final class SimpleTokens {
 
   /// Removes the tokens that have been idle on this member for `ttlNanos`. Call it periodically.
   synchronized void expire(long nowNanos, long ttlNanos) {
-    boolean some =
+    boolean anyExpired =
         tokens
             .values()
             .removeIf(token -> {
@@ -81,7 +81,7 @@ public final class SimpleTokens {
               }
               return nowNanos - used > ttlNanos;
             });
-    if (some) {
+    if (anyExpired) {
       byUser.values().forEach(all -> all.removeIf(token -> !tokens.containsKey(token)));
       byUser.values().removeIf(Deque::isEmpty);
     }

@@ -56,7 +56,7 @@ public final class StoredAuth {
   /// Revokes all roles from all users, and recreates `root` as a certificate-only user.
   ///
   /// @return the name and former roles of each other user who had a role
-  public List<String> lock(StateStore.Batch batch, boolean enabled) {
+  public List<String> lockOutUsers(StateStore.Batch batch, boolean enabled) {
     List<String> locked = new ArrayList<>();
     for (User user : List.copyOf(users())) {
       if (user.getRolesCount() > 0 && !user.getName().toStringUtf8().equals(AuthStore.ROOT)) {
@@ -73,7 +73,7 @@ public final class StoredAuth {
             .build());
     restoreRevision(batch, store.revision() + 1);
     var _ =
-        store.carryOut(
+        store.apply(
             enabled
                 ? AuthEnableRequest.getDefaultInstance()
                 : AuthDisableRequest.getDefaultInstance(),

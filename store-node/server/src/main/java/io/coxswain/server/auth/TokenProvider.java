@@ -25,11 +25,12 @@ public interface TokenProvider {
 
   /// Creates the provider for the given settings.
   ///
-  /// @param secret a cryptographically secure random source
+  /// @param secureRandom a cryptographically secure random source
   /// @throws io.coxswain.server.config.ConfigRefused if a key cannot be used
-  static TokenProvider of(TokenSettings settings, HostFiles files, Clock clock, Randomness secret) {
+  static TokenProvider of(
+      TokenSettings settings, HostFiles files, Clock clock, Randomness secureRandom) {
     return switch (settings) {
-      case TokenSettings.Simple(var ttl) -> new SimpleTokenProvider(clock, secret, ttl);
+      case TokenSettings.Simple(var ttl) -> new SimpleTokenProvider(clock, secureRandom, ttl);
       case TokenSettings.Jwt jwt -> new JwtTokenProvider(jwt, files, clock);
       case TokenSettings.None _ -> new NoTokens();
     };

@@ -41,7 +41,7 @@ public final class DataDirectoryExport {
       throws IOException {
     var _ = new FormatFile(copy).read();
     WriteAheadLog.Opened opened = WriteAheadLog.open(copy, DataLayout.WAL);
-    String state = new StateDirectory(copy).current(opened.recovered().snapshot().index());
+    String state = new StateDirectory(copy).recoverCurrent(opened.recovered().snapshot().index());
     try (WriteAheadLog wal = opened.log();
         StateStore store = stores.open(state)) {
       return new DataDirectoryExport(wal, opened.recovered())

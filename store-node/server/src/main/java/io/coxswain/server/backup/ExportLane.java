@@ -34,7 +34,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   /// An export is cancelled if its client reads nothing for this long.
   static final Duration STALLED_MAX = Duration.ofMinutes(1);
 
-  private final Mailbox<Runnable> own;
+  private final Mailbox<Runnable> mailbox;
   private final Source source;
   private final Timing configured;
   private final Clock clock;
@@ -57,7 +57,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     final Receiver<?> receiver;
     final Work work;
     final StateScan scan;
-    long movedNanos;
+    long lastProgressNanos;
 
     /// Whether the export has ended. It counts toward the limit until its client has read the
     /// buffered messages.
@@ -67,18 +67,18 @@ public final class ExportLane implements Lane<Runnable>, Exports {
       this.receiver = receiver;
       this.work = work;
       this.scan = scan;
-      this.movedNanos = nowNanos;
+      this.lastProgressNanos = nowNanos;
     }
   }
 
   /// @param configured the timeouts to use if the state has no replicated ones
   public ExportLane(
-      Mailbox<Runnable> own,
+      Mailbox<Runnable> mailbox,
       Source source,
       LongSupplier appliedIndex,
       Timing configured,
       Clock clock) {
-    this.own = own;
+    this.mailbox = mailbox;
     this.source = source;
     this.configured = configured;
     this.clock = clock;
@@ -97,17 +97,17 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public void wake() {
-    own.offerUrgent(() -> {}); // Rejected only if a wake-up is already queued.
+    mailbox.offerUrgent(() -> {}); // Rejected only if a wake-up is already queued.
   }
 
   private void submit(Receiver<?> receiver, Work work) {
-    if (!own.offer(() -> begin(receiver, work))) {
+    if (!mailbox.offer(() -> begin(receiver, work))) {
       receiver.end(WireError.TOO_MANY_REQUESTS.status());
     }
   }
 
   private void begin(Receiver<?> receiver, Work work) {
-    running.removeIf(this::dropIfOver);
+    running.removeIf(this::closeIfGoneOrStalled);
     if (running.size() < RUNNING_MAX) {
       running.add(
           new Job(
@@ -127,8 +127,8 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public void endOfTurn() {
-    running.removeIf(this::dropIfOver);
-    if (pacer.rests(clock.nanoTime())) {
+    running.removeIf(this::closeIfGoneOrStalled);
+    if (pacer.isPaused(clock.nanoTime())) {
       return;
     }
     for (Job job : running) {
@@ -140,22 +140,22 @@ public final class ExportLane implements Lane<Runnable>, Exports {
               job.scan.close();
               job.receiver.end(status);
             });
-        job.movedNanos = clock.nanoTime();
-        pacer.worked(began, job.movedNanos);
+        job.lastProgressNanos = clock.nanoTime();
+        pacer.recordWork(began, job.lastProgressNanos);
         wake();
       }
     }
   }
 
-  private boolean dropIfOver(Job job) {
-    if (!job.receiver.isGone()) {
-      if (clock.nanoTime() - job.movedNanos < STALLED_MAX.toNanos()) {
+  private boolean closeIfGoneOrStalled(Job job) {
+    if (!job.receiver.isClosed()) {
+      if (clock.nanoTime() - job.lastProgressNanos < STALLED_MAX.toNanos()) {
         return false;
       }
       LOG.atWarn()
           .addKeyValue("took-ms", STALLED_MAX.toMillis())
           .log("cancelled a snapshot download because the client stopped reading");
-      job.receiver.cutOff();
+      job.receiver.abort();
     }
     job.scan.close();
     return true;
@@ -180,11 +180,11 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public long nextDeadlineNanos() {
-    if (pacer.restsUntilNanos() != Long.MAX_VALUE) {
-      return pacer.restsUntilNanos();
+    if (pacer.pausedUntilNanos() != Long.MAX_VALUE) {
+      return pacer.pausedUntilNanos();
     }
     return running.stream()
-        .mapToLong(job -> job.movedNanos + STALLED_MAX.toNanos())
+        .mapToLong(job -> job.lastProgressNanos + STALLED_MAX.toNanos())
         .reduce((one, other) -> one - other < 0 ? one : other)
         .orElse(Long.MAX_VALUE);
   }

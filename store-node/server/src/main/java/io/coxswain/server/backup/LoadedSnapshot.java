@@ -58,7 +58,7 @@ public final class LoadedSnapshot implements Replica {
     TenantAccounts.restore(store, content.tenants());
     ReplayStart start = content.start();
     try (StateStore.Batch batch = store.newBatch()) {
-      ReplayStarts.put(batch, ReplicatedState.standingOf(store, UNUSED), start);
+      ReplayStarts.put(batch, ReplicatedState.readAppliedMetadata(store, UNUSED), start);
       store.write(batch);
     }
     this(store, memory, resources);
@@ -83,7 +83,7 @@ public final class LoadedSnapshot implements Replica {
 
   @Override
   public long index() {
-    return state.standing().index();
+    return state.appliedMetadata().index();
   }
 
   @Override
@@ -137,7 +137,7 @@ public final class LoadedSnapshot implements Replica {
 
   private void finishCompaction() {
     for (boolean more = true; more; ) {
-      more = state.tidy();
+      more = state.runCompactionStep();
     }
   }
 
@@ -164,9 +164,9 @@ public final class LoadedSnapshot implements Replica {
 
   private static final class NoWatchers implements WatchFeed {
     @Override
-    public void applied(List<AppliedRevision> revisions) {}
+    public void onApplied(List<AppliedRevision> revisions) {}
 
     @Override
-    public void restarted(long revision) {}
+    public void restartAt(long revision) {}
   }
 }

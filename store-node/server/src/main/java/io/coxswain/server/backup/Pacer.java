@@ -14,7 +14,7 @@ final class Pacer {
   private long index;
   private long busyUntilNanos;
   private long workedNanos;
-  private long restsUntilNanos = Long.MAX_VALUE;
+  private long pausedUntilNanos = Long.MAX_VALUE;
 
   Pacer(LongSupplier appliedIndex, long nowNanos) {
     this.appliedIndex = appliedIndex;
@@ -23,28 +23,28 @@ final class Pacer {
   }
 
   /// Records one step of work, and starts a pause if one is due.
-  void worked(long fromNanos, long untilNanos) {
-    long now = appliedIndex.getAsLong();
-    if (now != index) {
-      index = now;
+  void recordWork(long fromNanos, long untilNanos) {
+    long currentIndex = appliedIndex.getAsLong();
+    if (currentIndex != index) {
+      index = currentIndex;
       busyUntilNanos = untilNanos + BUSY_NANOS;
     }
     workedNanos += untilNanos - fromNanos;
     if (workedNanos >= TURN_NANOS && untilNanos - busyUntilNanos < 0) {
       workedNanos = 0;
-      restsUntilNanos = untilNanos + TURN_NANOS;
+      pausedUntilNanos = untilNanos + TURN_NANOS;
     }
   }
 
-  boolean rests(long nowNanos) {
-    if (restsUntilNanos != Long.MAX_VALUE && nowNanos - restsUntilNanos >= 0) {
-      restsUntilNanos = Long.MAX_VALUE;
+  boolean isPaused(long nowNanos) {
+    if (pausedUntilNanos != Long.MAX_VALUE && nowNanos - pausedUntilNanos >= 0) {
+      pausedUntilNanos = Long.MAX_VALUE;
     }
-    return restsUntilNanos != Long.MAX_VALUE;
+    return pausedUntilNanos != Long.MAX_VALUE;
   }
 
   /// The end of the current pause, or [Long#MAX_VALUE] if there is none.
-  long restsUntilNanos() {
-    return restsUntilNanos;
+  long pausedUntilNanos() {
+    return pausedUntilNanos;
   }
 }

@@ -82,18 +82,18 @@ final class SnapshotExport implements ExportLane.Work {
   }
 
   private ByteString take(int bytes) {
-    List<ByteString> pieces = new ArrayList<>();
+    List<ByteString> chunks = new ArrayList<>();
     for (int filled = 0; filled < bytes; ) {
       ByteString next = unsent.removeFirst();
       int taken = Math.min(next.size(), bytes - filled);
-      pieces.add(next.substring(0, taken));
+      chunks.add(next.substring(0, taken));
       filled += taken;
       if (taken < next.size()) {
         unsent.addFirst(next.substring(taken));
       }
     }
     unsentBytes -= bytes;
-    ByteString blob = ByteString.copyFrom(pieces);
+    ByteString blob = ByteString.copyFrom(chunks);
     blob.asReadOnlyByteBufferList().forEach(digest::update);
     return blob;
   }

@@ -54,7 +54,7 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
     Set<String> wanted = new HashSet<>(EtcdSchema.DATA_BUCKETS);
     wanted.add(EtcdSchema.META);
     BoltReader buckets = new BoltReader(file, wanted);
-    if (!buckets.has(EtcdSchema.KEY) || !buckets.has(EtcdSchema.META)) {
+    if (!buckets.hasBucket(EtcdSchema.KEY) || !buckets.hasBucket(EtcdSchema.META)) {
       throw new MalformedFile(
           0, "it is not an etcd database: the bbolt buckets key and meta are missing");
     }

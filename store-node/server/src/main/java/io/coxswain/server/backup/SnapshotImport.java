@@ -108,15 +108,15 @@ public final class SnapshotImport {
   }
 
   private Summary readAll(long bump) throws IOException {
-    read(EtcdSchema.META, this::takeMeta);
-    List<StoredTenant> tenants = isOurs() ? start.getTenantsList() : List.of();
+    read(EtcdSchema.META, this::importMeta);
+    List<StoredTenant> tenants = hasCurrentReplayStart() ? start.getTenantsList() : List.of();
     if (tenants.size() < start.getTenantsCount()) {
       warnOfDroppedTenants();
     }
-    read(EtcdSchema.AUTH, this::takeAuth);
-    read(EtcdSchema.ROLES, this::takeRole);
-    read(EtcdSchema.USERS, this::takeUser);
-    read(EtcdSchema.LEASE, this::takeLease);
+    read(EtcdSchema.AUTH, this::importAuth);
+    read(EtcdSchema.ROLES, this::importRole);
+    read(EtcdSchema.USERS, this::importUser);
+    read(EtcdSchema.LEASE, this::importLease);
     HistoryImport history = new HistoryImport(memory, compacted, bump);
     read(
         EtcdSchema.KEY,
@@ -124,11 +124,11 @@ public final class SnapshotImport {
           history.add(batch, entry.key(), KeyValue.parseFrom(entry.value()));
           requireMemory(history.indexBytes());
         });
-    history.visitLeased((key, lease) -> {
+    history.visitLeasedKeys((key, lease) -> {
       // etcd, too, keeps a key whose lease is missing.
       if (leases.exists(lease)) {
-        leases.move(batch, key, 0, lease);
-        wrote(key.size());
+        leases.moveKey(batch, key, 0, lease);
+        writeBatchIfFull(key.size());
         requireMemory(history.indexBytes());
       }
     });
@@ -136,7 +136,7 @@ public final class SnapshotImport {
     history.finish(store);
     return new Summary(
         history.revision(),
-        history.keys(),
+        history.keyCount(),
         leases.size(),
         auth.users().size(),
         authEnabled,
@@ -163,7 +163,7 @@ public final class SnapshotImport {
   /// Whether Coxswain's additions to the file are current. If etcd has run on the file, it has
   /// preserved them, but they are stale. `etcdutl snapshot restore` overwrites the applied index,
   /// so its output may give either result.
-  private boolean isOurs() {
+  private boolean hasCurrentReplayStart() {
     return start.getIndex() == appliedIndex;
   }
 
@@ -186,7 +186,7 @@ public final class SnapshotImport {
 
   private interface EntryReader {
     /// @throws IllegalArgumentException with the reason, if the entry is invalid
-    void take(BucketEntry entry) throws InvalidProtocolBufferException;
+    void accept(BucketEntry entry) throws InvalidProtocolBufferException;
   }
 
   private void read(String bucket, EntryReader reader) throws IOException {
@@ -194,7 +194,7 @@ public final class SnapshotImport {
         bucket,
         (entry, offset) -> {
           try {
-            reader.take(entry);
+            reader.accept(entry);
           } catch (InvalidProtocolBufferException | IllegalArgumentException wrong) {
             throw new MalformedFile(
                 offset,
@@ -204,11 +204,11 @@ public final class SnapshotImport {
                 "its users or its roles exceed the limit of 4 MiB each",
                 "Delete some users or roles in etcd and save a new snapshot.");
           }
-          wrote(entry.key().size() + entry.value().size());
+          writeBatchIfFull(entry.key().size() + entry.value().size());
         });
   }
 
-  private void takeMeta(BucketEntry entry) throws InvalidProtocolBufferException {
+  private void importMeta(BucketEntry entry) throws InvalidProtocolBufferException {
     switch (entry.key().toStringUtf8()) {
       case EtcdSchema.SCHEDULED_COMPACTION, EtcdSchema.FINISHED_COMPACTION ->
           compacted = Math.max(compacted, HistoryImport.revisionOf(entry.value()));
@@ -229,7 +229,7 @@ public final class SnapshotImport {
     }
   }
 
-  private void takeAuth(BucketEntry entry) {
+  private void importAuth(BucketEntry entry) {
     String key = entry.key().toStringUtf8();
     // Fail closed: any value other than false enables authentication.
     if (key.equals(EtcdSchema.AUTH_ENABLED) && !entry.value().equals(EtcdSchema.flag(false))) {
@@ -247,13 +247,13 @@ public final class SnapshotImport {
     return entry.value().asReadOnlyByteBuffer().order(ByteOrder.BIG_ENDIAN).getLong();
   }
 
-  private void takeRole(BucketEntry entry) throws InvalidProtocolBufferException {
+  private void importRole(BucketEntry entry) throws InvalidProtocolBufferException {
     Role role = Role.parseFrom(entry.value());
     requireName(entry, role.getName());
     auth.restore(batch, role);
   }
 
-  private void takeUser(BucketEntry entry) throws InvalidProtocolBufferException {
+  private void importUser(BucketEntry entry) throws InvalidProtocolBufferException {
     User user = User.parseFrom(entry.value());
     requireName(entry, user.getName());
     auth.restore(batch, user);
@@ -267,17 +267,20 @@ public final class SnapshotImport {
     }
   }
 
-  private void takeLease(BucketEntry entry) throws InvalidProtocolBufferException {
+  private void importLease(BucketEntry entry) throws InvalidProtocolBufferException {
     Lease lease = adjustLease.apply(Lease.parseFrom(entry.value()));
     long seconds = Math.clamp(lease.getTTL(), 1, LeaseStore.TTL_SECONDS_MAX);
     String owner = lease.getCoxswainOwner();
     leases.grant(
-        batch, lease.getID(), seconds, isOurs() && TenantRules.isUserName(owner) ? owner : "");
+        batch,
+        lease.getID(),
+        seconds,
+        hasCurrentReplayStart() && TenantRules.isUserName(owner) ? owner : "");
     leases.checkpoint(batch, lease.getID(), Math.clamp(lease.getRemainingTTL(), 0, seconds));
     requireMemory(0);
   }
 
-  private void wrote(int bytes) {
+  private void writeBatchIfFull(int bytes) {
     batchBytes += bytes;
     if (batchBytes < BATCH_BYTES) {
       return;
@@ -294,7 +297,7 @@ public final class SnapshotImport {
   /// Allows 25 % above the memory budget. A full member slightly exceeds its budget, and its
   /// snapshot must fit a member of the same size.
   private void requireMemory(long keyBytes) {
-    if (keyBytes + leases.bytes() > memory.keyIndexBytes() / 4 * 5) {
+    if (keyBytes + leases.memoryBytes() > memory.keyIndexBytes() / 4 * 5) {
       throw refused(
           "its keys and leases need more than the %d MiB of memory available for them"
               .formatted(memory.keyIndexBytes() >> 20),

@@ -47,8 +47,8 @@ final class StateScan implements Scan {
   /// Receives buckets in name order, and their entries in key order.
   ///
   /// @param endBucket receives a bucket's name after its entries
-  /// @param measures whether the sink needs only the lengths of values
-  record Sink(Consumer<BucketEntry> entries, Consumer<String> endBucket, boolean measures) {}
+  /// @param lengthsOnly whether the sink needs only the lengths of values
+  record Sink(Consumer<BucketEntry> entries, Consumer<String> endBucket, boolean lengthsOnly) {}
 
   StateScan(StateStore.View view, Timing configured) {
     this.view = view;
@@ -68,12 +68,12 @@ final class StateScan implements Scan {
           .asRuntimeException();
     }
     if (cursor == null) {
-      showAuth(sink);
+      emitAuth(sink);
       HistoryExport history = new HistoryExport(view);
       revision = history.revision();
       cursor = history.records();
     }
-    if (showRecords(cursor, sink)) {
+    if (emitRecords(cursor, sink)) {
       return false;
     }
     closeCursor();
@@ -84,8 +84,8 @@ final class StateScan implements Scan {
       return false;
     }
     AppliedMetadata applied = MetadataRecords.load(view, configured);
-    showMembers(applied, sink);
-    showMeta(applied, sink);
+    emitMembers(applied, sink);
+    emitMeta(applied, sink);
     return true;
   }
 
@@ -95,7 +95,7 @@ final class StateScan implements Scan {
   }
 
   /// Emits one step's records, and returns whether there may be more.
-  private boolean showRecords(StateStore.Cursor records, Sink sink) throws IOException {
+  private boolean emitRecords(StateStore.Cursor records, Sink sink) throws IOException {
     for (long bytes = 0; bytes < STEP_BYTES; ) {
       if (!records.next()) {
         return false;
@@ -114,7 +114,7 @@ final class StateScan implements Scan {
 
   /// Returns the record's value. If the sink needs only lengths, returns zeros to avoid a copy.
   private ByteString message(StateStore.Cursor record, Sink sink) {
-    if (!sink.measures) {
+    if (!sink.lengthsOnly) {
       return HistoryExport.message(record.value());
     }
     int bytes = HistoryExport.messageBytes(record);
@@ -124,9 +124,9 @@ final class StateScan implements Scan {
     return zeros.substring(0, bytes);
   }
 
-  private void showAuth(Sink sink) throws IOException {
+  private void emitAuth(Sink sink) throws IOException {
     StoredAuth auth = new StoredAuth(view);
-    show(
+    emitBucket(
         EtcdSchema.AUTH,
         Map.of(
             EtcdSchema.AUTH_ENABLED,
@@ -142,7 +142,7 @@ final class StateScan implements Scan {
     sink.endBucket.accept(EtcdSchema.USERS);
   }
 
-  private static void showMembers(AppliedMetadata applied, Sink sink) {
+  private static void emitMembers(AppliedMetadata applied, Sink sink) {
     Map<String, ByteString> members = new HashMap<>();
     for (Membership.Member member : applied.members().members()) {
       ObjectNode json =
@@ -152,10 +152,10 @@ final class StateScan implements Scan {
       member.clientUrls().forEach(json.putArray("clientURLs")::add);
       members.put(Long.toHexString(member.id()), ByteString.copyFromUtf8(json.toString()));
     }
-    show(EtcdSchema.MEMBERS, members, sink);
+    emitBucket(EtcdSchema.MEMBERS, members, sink);
   }
 
-  private void showMeta(AppliedMetadata applied, Sink sink) throws IOException {
+  private void emitMeta(AppliedMetadata applied, Sink sink) throws IOException {
     HistoryExport history = new HistoryExport(view);
     Map<String, ByteString> meta = new HashMap<>();
     meta.put(EtcdSchema.APPLIED_INDEX, EtcdSchema.number(applied.index()));
@@ -164,10 +164,10 @@ final class StateScan implements Scan {
     meta.put(EtcdSchema.STORAGE_VERSION, ByteString.copyFromUtf8(ApiVersion.SNAPSHOT));
     history.scheduledCompaction().ifPresent(at -> meta.put(EtcdSchema.SCHEDULED_COMPACTION, at));
     history.finishedCompaction().ifPresent(at -> meta.put(EtcdSchema.FINISHED_COMPACTION, at));
-    show(EtcdSchema.META, meta, sink);
+    emitBucket(EtcdSchema.META, meta, sink);
   }
 
-  private static void show(String bucket, Map<String, ByteString> entries, Sink sink) {
+  private static void emitBucket(String bucket, Map<String, ByteString> entries, Sink sink) {
     new TreeMap<>(entries).forEach((key, value) -> sink.entries.accept(BucketEntry.of(key, value)));
     sink.endBucket.accept(bucket);
   }

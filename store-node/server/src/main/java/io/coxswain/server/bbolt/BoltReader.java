@@ -57,11 +57,11 @@ public final class BoltReader {
             buckets.put(name, new Node(header, offset + entry.key().size()));
           }
         };
-    new Walk(Page.FLAG_BUCKET, list).visit(page(meta.root(), 0), 0);
+    new Walk(Page.FLAG_BUCKET, list).visit(readPage(meta.root(), 0), 0);
   }
 
   /// Whether the file contains a bucket. The name must have been passed to the constructor.
-  public boolean has(String bucket) {
+  public boolean hasBucket(String bucket) {
     return buckets.containsKey(bucket);
   }
 
@@ -79,7 +79,7 @@ public final class BoltReader {
     long root = bucket.bytes.getLong(0);
     Node top =
         root != 0
-            ? page(root, bucket.offset)
+            ? readPage(root, bucket.offset)
             : new Node(
                 bucket.bytes.slice(Page.BUCKET_BYTES, inline).order(ByteOrder.LITTLE_ENDIAN),
                 bucket.offset + Page.BUCKET_BYTES);
@@ -114,7 +114,7 @@ public final class BoltReader {
   }
 
   /// @param referrer the file offset of the reference to this page, for error messages
-  private Node page(long number, long referrer) throws IOException {
+  private Node readPage(long number, long referrer) throws IOException {
     require(
         number >= MetaPage.COUNT && number < meta.pages(),
         referrer,
@@ -148,9 +148,9 @@ public final class BoltReader {
     return buffer.flip();
   }
 
-  private static void require(boolean holds, long offset, String otherwise) throws MalformedFile {
-    if (!holds) {
-      throw new MalformedFile(offset, otherwise);
+  private static void require(boolean condition, long offset, String reason) throws MalformedFile {
+    if (!condition) {
+      throw new MalformedFile(offset, reason);
     }
   }
 
@@ -180,7 +180,7 @@ public final class BoltReader {
           end <= node.bytes.limit(), node.offset, "a page declares more elements than fit in it");
       for (int element = Page.HEADER_BYTES; element < end; element += Page.ELEMENT_BYTES) {
         if (type == Page.TYPE_BRANCH) {
-          visit(page(node.bytes.getLong(element + 8), node.offset + element), depth + 1);
+          visit(readPage(node.bytes.getLong(element + 8), node.offset + element), depth + 1);
         } else {
           visitEntry(node, element);
         }

@@ -52,7 +52,7 @@ public final class BoltWriter {
     private final Page.Kind kind;
     private List<BucketEntry> entries = new ArrayList<>();
     private int bytes = Page.HEADER_BYTES;
-    private @Nullable Level above;
+    private @Nullable Level parent;
 
     Level(Page.Kind kind) {
       this.kind = kind;
@@ -62,12 +62,12 @@ public final class BoltWriter {
       int free = pages() * Page.BYTES - bytes;
       boolean full = kind.bytesOf(entry) > free && free <= bytes / PADDING_DIVISOR;
       if (full && kind != Page.Kind.BRANCH) {
-        handUp();
+        flushToParent();
       } else if (full && entries.size() > 2) {
         // The next branch begins with two children: bbolt panics when it rebalances an only child.
         BucketEntry carried = entries.removeLast();
         bytes -= kind.bytesOf(carried);
-        handUp();
+        flushToParent();
         append(carried);
       }
       append(entry);
@@ -80,16 +80,16 @@ public final class BoltWriter {
 
     /// Writes the open pages of this level and those above, and returns the root's page number.
     long finish() {
-      return above == null ? write() : handUp().finish();
+      return parent == null ? write() : flushToParent().finish();
     }
 
-    private Level handUp() {
-      if (above == null) {
-        above = new Level(Page.Kind.BRANCH);
+    private Level flushToParent() {
+      if (parent == null) {
+        parent = new Level(Page.Kind.BRANCH);
       }
       ByteString first = entries.getFirst().key();
-      above.add(new BucketEntry(first, reference(write(), Long.BYTES)));
-      return above;
+      parent.add(new BucketEntry(first, reference(write(), Long.BYTES)));
+      return parent;
     }
 
     private long write() {

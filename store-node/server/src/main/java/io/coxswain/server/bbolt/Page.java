@@ -61,7 +61,7 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
             .filter(bytes -> bytes >= SHARED_BYTES_MIN)
             .sum();
     ByteBuffer page = buffer(pages * BYTES - shared);
-    List<ByteString> pieces = new ArrayList<>();
+    List<ByteString> chunks = new ArrayList<>();
     int cut = 0;
     int skipped = 0;
     page.putLong(number).putShort(kind == Kind.BRANCH ? TYPE_BRANCH : TYPE_LEAF);
@@ -79,14 +79,14 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
         if (entry.value().size() < SHARED_BYTES_MIN) {
           entry.value().copyTo(data);
         } else {
-          pieces.add(UnsafeByteOperations.unsafeWrap(page.slice(cut, data.position() - cut)));
-          pieces.add(entry.value());
+          chunks.add(UnsafeByteOperations.unsafeWrap(page.slice(cut, data.position() - cut)));
+          chunks.add(entry.value());
           cut = data.position();
           skipped += entry.value().size();
         }
       }
     }
-    pieces.add(UnsafeByteOperations.unsafeWrap(page.position(cut)));
-    return ByteString.copyFrom(pieces);
+    chunks.add(UnsafeByteOperations.unsafeWrap(page.position(cut)));
+    return ByteString.copyFrom(chunks);
   }
 }

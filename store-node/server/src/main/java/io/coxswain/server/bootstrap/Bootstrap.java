@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
 /// completes these steps in order:
 ///
 /// 1. A quorum of other voters confirms that it has no record of this member ID
-/// ([Plan#question()]).
+/// ([Plan#checkRequest()]).
 /// 2. The member generates a data directory ID and persists it ([DirectoryId]).
 /// 3. A quorum persists that ID, and confirms that it knows no other directory of this member
-/// ([Plan#registration()], [DirectoryIds]).
+/// ([Plan#registrationRequest()], [DirectoryIds]).
 /// 4. The member creates its WAL and deletes its copy of the ID. Only then does it vote and
 /// acknowledge entries.
 ///
@@ -46,15 +46,15 @@ import org.slf4j.LoggerFactory;
 public final class Bootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
-  private final WalBootstrap origin;
-  private final DirectoryId mark;
+  private final WalBootstrap wal;
+  private final DirectoryId directoryId;
   private final RevertMarker reverted;
   private final NodeConfig config;
   private final UrlComparison urls;
 
   public Bootstrap(Disk disk, NodeConfig config, Randomness randomness, UrlComparison urls) {
-    this.origin = new WalBootstrap(disk);
-    this.mark = new DirectoryId(disk, randomness);
+    this.wal = new WalBootstrap(disk);
+    this.directoryId = new DirectoryId(disk, randomness);
     this.reverted = new RevertMarker(disk);
     this.config = config;
     // The members of a site may share the address and port of a gateway that routes by name.
@@ -64,41 +64,41 @@ public final class Bootstrap {
   /// This member's identity, and the steps that remain before it may take part in Raft.
   ///
   /// @param others the peer URLs of the members to ask first; empty if no check is needed
-  /// @param answersNeeded how many of them must respond to each of the two requests; 0 after a
+  /// @param repliesNeeded how many of them must respond to each of the two requests; 0 after a
   ///     restore
-  /// @param genesisMember whether this member is bootstrapping as an initial member
+  /// @param initialMember whether this member is bootstrapping as an initial member
   /// @param known the members that a joining member connects to until its own log lists them;
   ///     otherwise empty
-  /// @param founder detects that the initial member of a single-member cluster has lost its disk
+  /// @param singleMemberGuard detects that the initial member of a single-member cluster has lost its disk
   public record Plan(
       LogIdentity identity,
       List<List<URI>> others,
-      int answersNeeded,
-      boolean genesisMember,
+      int repliesNeeded,
+      boolean initialMember,
       MemberList known,
-      SingleMemberGuard founder,
-      DirectoryId mark,
+      SingleMemberGuard singleMemberGuard,
+      DirectoryId directoryId,
       LogSource source) {
 
     /// Whether this member is bootstrapping a single-member cluster, and so has no peer to ask.
-    public boolean foundsAlone() {
-      return genesisMember && others.isEmpty();
+    public boolean bootstrapsAlone() {
+      return initialMember && others.isEmpty();
     }
 
     /// Returns a new plan if the replies show that a member in `others` was removed or changed its
     /// URLs, because too few of them may remain. The new plan asks the voters in the newest member
     /// list, as a joining member would.
-    public Optional<Plan> revisedBy(List<RecallReply> answers) {
+    public Optional<Plan> revisedBy(List<RecallReply> replies) {
       // A peer that has applied only some of the initial entries has an incomplete list.
       long knownIndex = Math.max(known.index(), others.size() + 1);
-      return RemotePeers.newest(answers)
+      return RemotePeers.newestCluster(replies)
           .map(Census.Cluster::members)
           .filter(list -> list.index() > knownIndex && !others.stream().allMatch(listedIn(list)))
           .flatMap(list ->
               list.toSnapshot()
                   .byId(identity.memberId())
                   .map(self -> withVoters(CurrentVoters.of(list, self), list)))
-          .filter(revised -> revised.answersNeeded > 0);
+          .filter(revised -> revised.repliesNeeded > 0);
     }
 
     private static Predicate<List<URI>> listedIn(MemberList list) {
@@ -108,32 +108,39 @@ public final class Bootstrap {
 
     private Plan withVoters(CurrentVoters voters, MemberList list) {
       return new Plan(
-          identity, voters.others(), voters.needed(), genesisMember, list, founder, mark, source);
+          identity,
+          voters.others(),
+          voters.needed(),
+          initialMember,
+          list,
+          singleMemberGuard,
+          directoryId,
+          source);
     }
 
     /// Builds the request that asks whether a peer has a record of this member.
-    public RecallRequest question() throws IOException {
-      return asking(mark.found()).build();
+    public RecallRequest checkRequest() throws IOException {
+      return requestBuilder(directoryId.read()).build();
     }
 
     /// Builds the request that registers this member's data directory. The directory ID is durable
     /// when this returns.
-    public RecallRequest registration() throws IOException {
-      return asking(mark.drawn()).setBirth(true).build();
+    public RecallRequest registrationRequest() throws IOException {
+      return requestBuilder(directoryId.getOrCreate()).setBirth(true).build();
     }
 
-    private RecallRequest.Builder asking(long found) {
+    private RecallRequest.Builder requestBuilder(long id) {
       return RecallRequest.newBuilder()
           .setClusterId(identity.clusterId())
           .setMemberId(identity.memberId())
-          .setBirthMark(found);
+          .setBirthMark(id);
     }
 
     /// Creates or opens the WAL. Call it after both requests have succeeded. The member may then
     /// take part in Raft.
     public WriteAheadLog.Opened open() throws IOException {
       WriteAheadLog.Opened opened = source.open();
-      mark.forget();
+      directoryId.delete();
       return opened;
     }
   }
@@ -158,12 +165,12 @@ public final class Bootstrap {
 
   /// @param census queries the running cluster, if this member is joining one
   public Plan plan(Census census) throws IOException, InterruptedException {
-    if (origin.exists()) {
+    if (wal.exists()) {
       reverted.requireAbsent();
-      WriteAheadLog.Opened opened = origin.reopen(config);
+      WriteAheadLog.Opened opened = wal.reopen(config);
       MemberList known = MemberList.EMPTY;
       if (opened.recovered().lastIndex() == 0) {
-        config.bootstrap().cluster().requireReadable();
+        config.bootstrap().cluster().requireValid();
         known = census.find(listedOthers()).members();
       } else if (!config.bootstrap().cluster().mistake().isEmpty()) {
         LOG.atWarn()
@@ -177,17 +184,17 @@ public final class Bootstrap {
           false,
           known,
           SingleMemberGuard.of(opened.recovered()),
-          mark,
+          directoryId,
           () -> opened);
     }
     NodeConfig.Bootstrap bootstrap = config.bootstrap();
-    List<URI> own = bootstrap.cluster().requireMember(config.name());
+    List<URI> ownUrls = bootstrap.cluster().requireMember(config.name());
     return switch (bootstrap.state()) {
       case NEW -> {
-        requireAdvertised(own);
-        yield born(NewCluster.of(bootstrap.cluster(), bootstrap.token()));
+        requireAdvertised(ownUrls);
+        yield planNewCluster(NewCluster.of(bootstrap.cluster(), bootstrap.token()));
       }
-      case EXISTING -> joins(own, census);
+      case EXISTING -> planJoin(ownUrls, census);
     };
   }
 
@@ -206,29 +213,29 @@ public final class Bootstrap {
     }
   }
 
-  private Plan born(NewCluster genesis) {
-    long memberId = genesis.idOf(config.name());
+  private Plan planNewCluster(NewCluster newCluster) {
+    long memberId = newCluster.idOf(config.name());
     List<List<URI>> others =
-        genesis.members().stream()
+        newCluster.members().stream()
             .filter(member -> member.id() != memberId)
             .map(NewCluster.FirstMember::peerUrls)
             .toList();
     return new Plan(
-        new LogIdentity(memberId, genesis.clusterId()),
+        new LogIdentity(memberId, newCluster.clusterId()),
         others,
         Math.min(Quorum.of(others.size() + 1), others.size()),
         true,
         MemberList.EMPTY,
-        others.isEmpty() ? SingleMemberGuard.UNBORN : SingleMemberGuard.NONE,
-        mark,
-        () -> origin.bear(genesis, memberId));
+        others.isEmpty() ? SingleMemberGuard.BOOTSTRAPPING : SingleMemberGuard.NONE,
+        directoryId,
+        () -> wal.bootstrap(newCluster, memberId));
   }
 
   /// Plans joining an existing cluster. The member is identified by the peer URLs with which it was
   /// added, so its advertised URLs are not checked.
-  private Plan joins(List<URI> own, Census census) throws IOException, InterruptedException {
+  private Plan planJoin(List<URI> ownUrls, Census census) throws IOException, InterruptedException {
     Census.Cluster cluster = census.find(listedOthers());
-    Member self = self(own, cluster.members().members());
+    Member self = findSelf(ownUrls, cluster.members().members());
     CurrentVoters voters = CurrentVoters.of(cluster.members(), self);
     LogIdentity identity = new LogIdentity(self.id(), cluster.id());
     return new Plan(
@@ -238,22 +245,22 @@ public final class Bootstrap {
         false,
         cluster.members(),
         SingleMemberGuard.NONE,
-        mark,
-        () -> origin.join(identity, cluster.format()));
+        directoryId,
+        () -> wal.join(identity, cluster.format()));
   }
 
   /// Finds the member with these peer URLs. Host names are resolved only if no URL matches
   /// literally. Exactly one member must match.
-  private Member self(List<URI> own, List<Member> members) {
+  private Member findSelf(List<URI> ownUrls, List<Member> members) {
     List<Member> found =
-        members.stream().filter(member -> UrlComparison.sameText(own, urls(member))).toList();
+        members.stream().filter(member -> UrlComparison.sameText(ownUrls, urls(member))).toList();
     if (found.isEmpty()) {
-      found = members.stream().filter(member -> urls.same(own, urls(member))).toList();
+      found = members.stream().filter(member -> urls.same(ownUrls, urls(member))).toList();
     }
     if (found.size() != 1) {
       throw new ConfigRefused(
           "the cluster has no member with the peer URLs %s; add it first (etcdctl member add), then start it."
-              .formatted(own));
+              .formatted(ownUrls));
     }
     return found.getFirst();
   }

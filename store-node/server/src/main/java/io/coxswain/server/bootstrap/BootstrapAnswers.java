@@ -22,45 +22,48 @@ import org.jspecify.annotations.Nullable;
 public final class BootstrapAnswers {
   private final PeerIdentity self;
   private final Origin origin;
-  private final DirectoryIds births;
+  private final DirectoryIds directoryIds;
   private final Consumer<StoreFault> onLost;
   private volatile @Nullable Present present;
 
   /// How this member was bootstrapped.
   ///
-  /// @param genesisMember whether it is an initial member, and so a voter from the start
-  public record Origin(boolean genesisMember, SingleMemberGuard founder) {
-    public static final Origin NOBODY = new Origin(false, SingleMemberGuard.NONE);
+  /// @param initialMember whether it is an initial member, and so a voter from the start
+  public record Origin(boolean initialMember, SingleMemberGuard singleMemberGuard) {
+    public static final Origin NONE = new Origin(false, SingleMemberGuard.NONE);
 
     public static Origin of(Bootstrap.Plan plan) {
-      return new Origin(plan.genesisMember(), plan.founder());
+      return new Origin(plan.initialMember(), plan.singleMemberGuard());
     }
   }
 
   /// The state that is available once this member takes part in Raft.
   private record Present(
-      LongSupplier term, Supplier<AppliedMetadata> standing, IntSupplier dataFormat) {}
+      LongSupplier term, Supplier<AppliedMetadata> appliedMetadata, IntSupplier dataFormat) {}
 
   /// @param onLost called, possibly several times, when a peer's call proves that this member has
   ///     lost its data
   public BootstrapAnswers(
-      PeerIdentity self, Origin origin, DirectoryIds births, Consumer<StoreFault> onLost) {
+      PeerIdentity self, Origin origin, DirectoryIds directoryIds, Consumer<StoreFault> onLost) {
     this.self = self;
     this.origin = origin;
-    this.births = births;
+    this.directoryIds = directoryIds;
     this.onLost = onLost;
   }
 
   /// Starts responding from the live state, once this member takes part in Raft.
-  public void open(LongSupplier term, Supplier<AppliedMetadata> standing, IntSupplier dataFormat) {
-    present = new Present(term, standing, dataFormat);
+  public void open(
+      LongSupplier term, Supplier<AppliedMetadata> appliedMetadata, IntSupplier dataFormat) {
+    present = new Present(term, appliedMetadata, dataFormat);
   }
 
   /// Returns this member's record of `request.getMemberId()`. If the request registers a data
   /// directory, that is done first.
   public CompletableFuture<RecallReply> recall(RecallRequest request) {
     return request.getBirth()
-        ? births.note(request.getMemberId(), request.getBirthMark()).thenApply(_ -> reply(request))
+        ? directoryIds
+            .register(request.getMemberId(), request.getBirthMark())
+            .thenApply(_ -> reply(request))
         : CompletableFuture.completedFuture(reply(request));
   }
 
@@ -71,15 +74,15 @@ public final class BootstrapAnswers {
             .setClusterId(self.clusterId())
             .setMemberId(self.memberId())
             .setBootId(self.bootId())
-            .setVersion(Version.ours())
-            .setVoter(origin.genesisMember())
+            .setVersion(Version.current())
+            .setVoter(origin.initialMember())
             .setMembershipIndex(members.index())
             .setRecollection(recollection(request, members));
-    Present now = present;
-    if (now != null) {
-      reply.setTerm(now.term.getAsLong());
-      reply.setDataFormat(now.dataFormat.getAsInt());
-      reply.setVoter(now.standing.get().conf().isVoter(self.memberId()));
+    Present state = present;
+    if (state != null) {
+      reply.setTerm(state.term.getAsLong());
+      reply.setDataFormat(state.dataFormat.getAsInt());
+      reply.setVoter(state.appliedMetadata.get().conf().isVoter(self.memberId()));
     }
     members.members().forEach(member -> reply.addMembers(MemberList.toMessage(member)));
     return reply.build();
@@ -91,7 +94,7 @@ public final class BootstrapAnswers {
         members.members().stream()
             .anyMatch(member -> member.id() == id && !member.name().isEmpty());
     return Recollection.newBuilder()
-        .setBorn(births.holdsAnother(id, request.getBirthMark()))
+        .setBorn(directoryIds.hasDifferentId(id, request.getBirthMark()))
         .setPublished(published)
         .setRemoved(members.isRemoved(id))
         .build();
@@ -103,11 +106,11 @@ public final class BootstrapAnswers {
 
   /// Whether the member is unknown here although only this member can have added it. If so, reports
   /// the data loss to `onLost`.
-  public boolean hasForgotten(long memberId) {
-    if (!origin.founder().alone() || memberId == self.memberId()) {
+  public boolean revealsDataLoss(long memberId) {
+    if (!origin.singleMemberGuard().alone() || memberId == self.memberId()) {
       return false;
     }
-    Optional<StoreFault> lost = origin.founder().calledBy(memberId, applied());
+    Optional<StoreFault> lost = origin.singleMemberGuard().checkCaller(memberId, applied());
     lost.ifPresent(onLost);
     return lost.isPresent();
   }
@@ -117,6 +120,6 @@ public final class BootstrapAnswers {
   }
 
   private Optional<MemberList> applied() {
-    return Optional.ofNullable(present).map(now -> now.standing.get().members());
+    return Optional.ofNullable(present).map(state -> state.appliedMetadata.get().members());
   }
 }

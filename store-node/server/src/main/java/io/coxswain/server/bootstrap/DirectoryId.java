@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// that lost its disk generates a new one. It is deleted once the WAL exists. Otherwise a member
 /// that lost only its WAL would be admitted again.
 public final class DirectoryId {
-  private static final Pattern MARK = Pattern.compile("[0-9a-f]{16}");
+  private static final Pattern ID_PATTERN = Pattern.compile("[0-9a-f]{16}");
 
   /// The value for a directory without an ID.
   public static final long NONE = 0;
@@ -28,31 +28,31 @@ public final class DirectoryId {
   }
 
   /// Returns the ID that an interrupted bootstrap left, or [#NONE].
-  public long found() throws IOException {
+  public long read() throws IOException {
     if (!file.exists()) {
       return NONE;
     }
-    String mark = file.text();
-    if (!MARK.matcher(mark).matches()) {
-      throw new IOException(file + " does not contain a data directory ID: " + mark);
+    String id = file.readText();
+    if (!ID_PATTERN.matcher(id).matches()) {
+      throw new IOException(file + " does not contain a data directory ID: " + id);
     }
-    return Long.parseUnsignedLong(mark, 16);
+    return Long.parseUnsignedLong(id, 16);
   }
 
   /// Returns the existing ID, or generates one and persists it.
-  public long drawn() throws IOException {
-    long mark = found();
-    if (mark == NONE) {
+  public long getOrCreate() throws IOException {
+    long id = read();
+    if (id == NONE) {
       // Odd, so that it is never NONE.
-      mark = randomness.nextLong() | 1;
-      DirectoryIds.prepare(disk);
-      file.replace("%016x".formatted(mark));
+      id = randomness.nextLong() | 1;
+      DirectoryIds.createMemberDirectory(disk);
+      file.replace("%016x".formatted(id));
     }
-    return mark;
+    return id;
   }
 
   /// Deletes the ID, once the WAL holds the member's identity.
-  public void forget() throws IOException {
+  public void delete() throws IOException {
     file.delete();
   }
 }

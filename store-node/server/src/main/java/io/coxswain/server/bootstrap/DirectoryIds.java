@@ -30,7 +30,7 @@ public final class DirectoryIds {
   private final Disk disk;
   private final Executor writers;
   private final AtomicFile file;
-  private final Map<Long, Long> markById = new ConcurrentHashMap<>();
+  private final Map<Long, Long> directoryIdByMember = new ConcurrentHashMap<>();
 
   private DirectoryIds(Disk disk, Executor writers) {
     this.disk = disk;
@@ -42,18 +42,20 @@ public final class DirectoryIds {
   ///
   /// @param writers runs the blocking disk writes
   public static DirectoryIds read(Disk disk, Executor writers) throws IOException {
-    DirectoryIds births = new DirectoryIds(disk, writers);
-    if (births.file.exists()) {
-      for (String line : births.file.text().lines().toList()) {
-        Matcher idAndMark = LINE.matcher(line);
-        if (!idAndMark.matches()) {
+    DirectoryIds registry = new DirectoryIds(disk, writers);
+    if (registry.file.exists()) {
+      for (String line : registry.file.readText().lines().toList()) {
+        Matcher fields = LINE.matcher(line);
+        if (!fields.matches()) {
           throw new IOException(
-              births.file + " has a line that is not a member ID and a data directory ID: " + line);
+              registry.file
+                  + " has a line that is not a member ID and a data directory ID: "
+                  + line);
         }
-        births.markById.put(parse(idAndMark.group(1)), parse(idAndMark.group(2)));
+        registry.directoryIdByMember.put(parse(fields.group(1)), parse(fields.group(2)));
       }
     }
-    return births;
+    return registry;
   }
 
   private static long parse(String hex) {
@@ -61,29 +63,29 @@ public final class DirectoryIds {
   }
 
   /// Durably creates the `member` directory, which holds the ID files.
-  public static void prepare(Disk disk) throws IOException {
+  public static void createMemberDirectory(Disk disk) throws IOException {
     disk.createDirectories(DataLayout.MEMBER);
     disk.syncDirectory("");
   }
 
   /// Whether a different directory ID is registered for the member.
-  public boolean holdsAnother(long memberId, long mark) {
-    Long noted = markById.get(memberId);
-    return noted != null && noted != mark;
+  public boolean hasDifferentId(long memberId, long directoryId) {
+    Long registered = directoryIdByMember.get(memberId);
+    return registered != null && registered != directoryId;
   }
 
   /// Registers a directory ID unless the member already has one. Completes when the member's
   /// registration is durable.
-  public CompletableFuture<Void> note(long memberId, long mark) {
-    if (markById.containsKey(memberId)) {
+  public CompletableFuture<Void> register(long memberId, long directoryId) {
+    if (directoryIdByMember.containsKey(memberId)) {
       return CompletableFuture.completedFuture(null);
     }
-    return CompletableFuture.runAsync(() -> write(memberId, mark), writers);
+    return CompletableFuture.runAsync(() -> write(memberId, directoryId), writers);
   }
 
-  private synchronized void write(long memberId, long mark) {
-    TreeMap<Long, Long> all = new TreeMap<>(markById);
-    if (all.putIfAbsent(memberId, mark) != null) {
+  private synchronized void write(long memberId, long directoryId) {
+    TreeMap<Long, Long> all = new TreeMap<>(directoryIdByMember);
+    if (all.putIfAbsent(memberId, directoryId) != null) {
       return;
     }
     if (all.size() > COUNT_MAX) {
@@ -100,7 +102,7 @@ public final class DirectoryIds {
           .log("failed to register a member's data directory ID");
       throw new UncheckedIOException(failure);
     }
-    markById.put(memberId, mark);
+    directoryIdByMember.put(memberId, directoryId);
     LOG.atInfo()
         .addKeyValue("member", Long.toHexString(memberId))
         .log("registered a member's data directory ID");
@@ -108,16 +110,16 @@ public final class DirectoryIds {
 
   /// Writes the initial registry of a restored member. All initial members may vote from the start,
   /// so none of them may return with an empty directory.
-  static void registerFounders(Disk disk, NewCluster cluster) throws IOException {
+  static void registerInitialMembers(Disk disk, NewCluster cluster) throws IOException {
     TreeMap<Long, Long> all = new TreeMap<>();
-    cluster.members().forEach(founder -> all.put(founder.id(), cluster.clusterId()));
+    cluster.members().forEach(member -> all.put(member.id(), cluster.clusterId()));
     new DirectoryIds(disk, Runnable::run).store(all);
   }
 
   private void store(SortedMap<Long, Long> all) throws IOException {
     StringBuilder lines = new StringBuilder();
-    all.forEach((id, noted) -> lines.append("%016x %016x\n".formatted(id, noted)));
-    prepare(disk);
+    all.forEach((id, registered) -> lines.append("%016x %016x\n".formatted(id, registered)));
+    createMemberDirectory(disk);
     file.replace(lines.toString());
   }
 }

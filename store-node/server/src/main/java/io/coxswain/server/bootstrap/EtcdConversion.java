@@ -81,7 +81,7 @@ public final class EtcdConversion {
     long term = appliedTerm();
     MemberList members = members();
     Restore.begin(target);
-    try (StateStore store = stores.open(new StateDirectory(target).current(0))) {
+    try (StateStore store = stores.open(new StateDirectory(target).recoverCurrent(0))) {
       writeState(store, members, term, settings);
       writeLog(
           target,
@@ -159,7 +159,7 @@ public final class EtcdConversion {
         changes.add(change);
       }
     }
-    return EtcdMembership.corrected(
+    return EtcdMembership.correct(
         stored, new ConfState(0, snapshot.voters(), snapshot.learners()), changes);
   }
 
@@ -167,7 +167,7 @@ public final class EtcdConversion {
       throws IOException {
     var _ =
         SnapshotImport.run(database.data(), store, settings.memory(), EtcdLogTranslator::translate);
-    AppliedMetadata empty = ReplicatedState.standingOf(store, settings.timing());
+    AppliedMetadata empty = ReplicatedState.readAppliedMetadata(store, settings.timing());
     try (StateStore.Batch batch = store.newBatch()) {
       MetadataRecords.put(
           batch,
@@ -191,7 +191,7 @@ public final class EtcdConversion {
     // If the WAL disagrees with the database at the applied index, its later entries are stale.
     long last = recovered.entries().termAt(applied) == term ? recovered.lastIndex() : applied;
     try (WriteAheadLog log = WriteAheadLog.create(target, DataLayout.WAL, recovered.identity())) {
-      log.snapshot(new LogSnapshot(applied, term, conf.voters(), conf.learners()));
+      log.appendSnapshot(new LogSnapshot(applied, term, conf.voters(), conf.learners()));
       for (long next = applied + 1; next <= last; ) {
         List<Entry> entries = etcdLog.read(next, BATCH_BYTES);
         for (Entry entry : entries) {
@@ -202,16 +202,16 @@ public final class EtcdConversion {
       }
       HardState state = recovered.hardState();
       long commit = Math.max(state.commit(), applied);
-      log.hardState(
+      log.setHardState(
           term > state.term()
               ? new HardState(term, MemberId.NONE, commit)
               : new HardState(state.term(), state.vote(), commit));
     }
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

@@ -71,7 +71,7 @@ public final class EtcdDirectory {
       return;
     }
     for (String stage : data.list(DataLayout.STAGED)) {
-      if (stage.startsWith(STAGE_PREFIX) && data.exists(kept(stage))) {
+      if (stage.startsWith(STAGE_PREFIX) && data.exists(replacedPath(stage))) {
         swap(stage);
       }
     }
@@ -83,40 +83,41 @@ public final class EtcdDirectory {
   public String replace(Converter converter) throws IOException {
     requireMovable();
     int number = 1;
-    while (data.exists(kept(STAGE_PREFIX + number))) {
+    while (data.exists(replacedPath(STAGE_PREFIX + number))) {
       number++;
     }
     String stage = STAGE_PREFIX + number;
     try {
       stage(stage, converter);
     } catch (IOException | StoreFault failed) {
-      letEtcdStart();
+      removeFenceAndStaging();
       throw failed;
     }
-    data.createDirectories(kept(stage));
+    data.createDirectories(replacedPath(stage));
     data.syncDirectory(DataLayout.REPLACED);
     data.syncDirectory("");
     swap(stage);
-    return kept(stage);
+    return replacedPath(stage);
   }
 
   private void requireMovable() throws IOException {
     Layouts.requireSwappable(data, FaultCode.DATA_DIR_FOREIGN, REFUSED);
     if (walDir.isPresent()) {
       for (String name : List.of(WAL_NAME, DataLayout.REPLACED)) {
-        Layouts.refuse(walDir.get().attachmentAt(name), FaultCode.DATA_DIR_FOREIGN, REFUSED);
+        Layouts.refuseAttachment(
+            walDir.get().attachmentAt(name), FaultCode.DATA_DIR_FOREIGN, REFUSED);
       }
     }
   }
 
-  private void letEtcdStart() throws IOException {
+  private void removeFenceAndStaging() throws IOException {
     data.delete(DataLayout.ETCD_FENCE);
     data.syncDirectory("");
     data.delete(DataLayout.STAGED);
   }
 
   private void stage(String stage, Converter converter) throws IOException {
-    String directory = staged(stage);
+    String directory = stagedPath(stage);
     data.delete(DataLayout.STAGED);
     StagedRestore.prepare(data, stage);
     converter.convert(directory);
@@ -136,11 +137,11 @@ public final class EtcdDirectory {
     try {
       requireMovable();
       if (walDir.isPresent()) {
-        keepSegments(walDir.get(), kept(stage));
+        moveSegmentsAside(walDir.get(), replacedPath(stage));
       }
-      StagedRestore.take(data, stage);
+      StagedRestore.swapIn(data, stage);
     } catch (IOException | StoreFault failed) {
-      if (data.exists(DataLayout.ETCD_DATABASE) && data.list(kept(stage)).isEmpty()) {
+      if (data.exists(DataLayout.ETCD_DATABASE) && data.list(replacedPath(stage)).isEmpty()) {
         undo(stage);
         if (failed instanceof IOException) {
           throw new StoreFault(
@@ -158,10 +159,10 @@ public final class EtcdDirectory {
   }
 
   private void requireSameWalDir(String stage) throws IOException {
-    if (!data.exists(staged(stage) + "/" + DataLayout.MEMBER)) {
+    if (!data.exists(stagedPath(stage) + "/" + DataLayout.MEMBER)) {
       return;
     }
-    boolean inside = data.exists(staged(stage) + "/" + DataLayout.WAL);
+    boolean inside = data.exists(stagedPath(stage) + "/" + DataLayout.WAL);
     if (walDir.isPresent() ? inside || !walDir.get().exists(WAL_NAME) : !inside) {
       throw new StoreFault(
           FaultCode.WAL_DIR_MISMATCH,
@@ -176,17 +177,17 @@ public final class EtcdDirectory {
   private void undo(String stage) throws IOException {
     if (walDir.isPresent()) {
       Disk log = walDir.get();
-      for (String segment : ReadOnlyLog.segmentsIn(log, kept(stage))) {
-        log.rename(kept(stage) + "/" + segment, segment);
+      for (String segment : ReadOnlyLog.segmentsIn(log, replacedPath(stage))) {
+        log.rename(replacedPath(stage) + "/" + segment, segment);
       }
       log.syncDirectory("");
     }
-    data.delete(kept(stage));
+    data.delete(replacedPath(stage));
     data.syncDirectory(DataLayout.REPLACED);
-    letEtcdStart();
+    removeFenceAndStaging();
   }
 
-  private static void keepSegments(Disk log, String kept) throws IOException {
+  private static void moveSegmentsAside(Disk log, String kept) throws IOException {
     log.createDirectories(kept);
     log.syncDirectory(DataLayout.REPLACED);
     log.syncDirectory("");
@@ -198,11 +199,11 @@ public final class EtcdDirectory {
     log.syncDirectory("");
   }
 
-  private static String staged(String stage) {
+  private static String stagedPath(String stage) {
     return DataLayout.STAGED + "/" + stage;
   }
 
-  private static String kept(String stage) {
+  private static String replacedPath(String stage) {
     return DataLayout.REPLACED + "/" + stage;
   }
 }

@@ -24,26 +24,26 @@ public final class Layouts {
   /// @param happened the first clause of the fault
   public static void requireReplaceable(Disk disk, FaultCode code, String happened)
       throws IOException {
-    refuse(disk.attachments(DataLayout.MEMBER).stream().findFirst(), code, happened);
+    refuseAttachment(disk.attachments(DataLayout.MEMBER).stream().findFirst(), code, happened);
   }
 
   /// Checks that `member` can also be exchanged with a staged directory.
   public static void requireSwappable(Disk disk, FaultCode code, String happened)
       throws IOException {
     requireReplaceable(disk, code, happened);
-    refuse(disk.attachments(DataLayout.STAGED).stream().findFirst(), code, happened);
-    refuse(disk.attachmentAt(DataLayout.REPLACED), code, happened);
+    refuseAttachment(disk.attachments(DataLayout.STAGED).stream().findFirst(), code, happened);
+    refuseAttachment(disk.attachmentAt(DataLayout.REPLACED), code, happened);
   }
 
   /// Checks that a quorum recovery can replace the WAL directory.
   static void requireWalReplaceable(Disk disk) throws IOException {
-    refuse(
+    refuseAttachment(
         disk.attachmentAt(DataLayout.WAL),
         FaultCode.RECOVERY_REFUSED,
         "Quorum recovery cannot replace the WAL");
   }
 
-  static void refuse(Optional<Disk.Attachment> found, FaultCode code, String happened) {
+  static void refuseAttachment(Optional<Disk.Attachment> found, FaultCode code, String happened) {
     if (found.isPresent()) {
       throw new StoreFault(
           code,
@@ -72,7 +72,7 @@ public final class Layouts {
   /// @throws StoreFault `WAL_DIR_MISMATCH`
   public static void requireMounted(Disk disk) throws IOException {
     AtomicFile file = new AtomicFile(disk, "", "mounts");
-    List<String> before = file.exists() ? file.text().lines().toList() : List.of();
+    List<String> before = file.exists() ? file.readText().lines().toList() : List.of();
     List<String> attached = new ArrayList<>();
     for (String part : PARTS) {
       Optional<Disk.Attachment> found = disk.attachmentAt(part);

@@ -27,7 +27,7 @@ public record NewCluster(long clusterId, List<FirstMember> members) {
     cluster
         .peerUrlsByName()
         .forEach((name, urls) -> {
-          long id = MemberIds.ofGenesisMember(urls, token);
+          long id = MemberIds.ofInitialMember(urls, token);
           byId.put(id, new FirstMember(id, name, urls));
         });
     return new NewCluster(MemberIds.ofCluster(byId.keySet()), List.copyOf(byId.values()));
@@ -44,7 +44,7 @@ public record NewCluster(long clusterId, List<FirstMember> members) {
         .orElseThrow(() -> new IllegalArgumentException("no initial member is named " + name));
   }
 
-  boolean holds(long memberId) {
+  boolean hasMember(long memberId) {
     return members.stream().anyMatch(member -> member.id() == memberId);
   }
 
@@ -53,7 +53,7 @@ public record NewCluster(long clusterId, List<FirstMember> members) {
     List<Entry> entries = new ArrayList<>();
     for (FirstMember member : members) {
       ConfigChangeContext context =
-          ConfigChangeContext.ofGenesis(
+          ConfigChangeContext.ofInitialMember(
               member.id(), member.peerUrls().stream().map(URI::toString).toList());
       ConfChange change = new ConfChange(ConfChange.Kind.ADD_VOTER, member.id(), context.encode());
       entries.add(new Entry(1, entries.size() + 1, new Payload.Membership(change)));

@@ -77,17 +77,17 @@ public final class QuorumRecovery {
   /// Runs any requested recovery. Call it before anything else reads the data directory.
   ///
   /// @param name this member's name
-  public void before(Bootstrap bootstrap, String name) throws IOException {
-    carryOut(bootstrap.recovery());
-    obey(bootstrap.survivors(), name);
+  public void runBeforeStart(Bootstrap bootstrap, String name) throws IOException {
+    recover(bootstrap.recovery());
+    applySurvivors(bootstrap.survivors(), name);
   }
 
   /// Completes an interrupted recovery, and then runs the requested one.
   ///
   /// @throws StoreFault `RECOVERY_REFUSED` if the recovery would be unsafe; nothing is changed then
-  public void carryOut(Recovery asked) throws IOException {
+  public void recover(Recovery mode) throws IOException {
     replacement.finish();
-    if (asked == Recovery.NONE) {
+    if (mode == Recovery.NONE) {
       return;
     }
     if (!hasData()) {
@@ -99,26 +99,26 @@ public final class QuorumRecovery {
     }
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, DataLayout.WAL);
     try (WriteAheadLog log = opened.log()) {
-      Survivor survivor = survivor(asked, opened.recovered());
+      Survivor survivor = survivor(mode, opened.recovered());
       if (survivor.alone()) {
         LOG.atWarn()
-            .addKeyValue("remedy", "remove " + flag(asked))
+            .addKeyValue("remedy", "remove " + flag(mode))
             .log("skipping quorum recovery: this member is already the only member");
-        note(flag(asked), survivor, opened.recovered().identity());
+        writeMarker(flag(mode), survivor, opened.recovered().identity());
         return;
       }
       if (marker.exists()) {
         throw refused(
             "a quorum recovery already ran on this member (%s), and the cluster has other members again"
-                .formatted(marker.text().strip()),
+                .formatted(marker.readText().strip()),
             "Remove the flag. If the quorum was really lost a second time, delete %s and restart the member."
                 .formatted(marker));
       }
-      LogIdentity identity = goOnAlone(asked, survivor, log, opened.recovered());
+      LogIdentity identity = becomeOnlyMember(mode, survivor, log, opened.recovered());
       LOG.atWarn()
-          .addKeyValue("remedy", "remove %s now".formatted(flag(asked)))
+          .addKeyValue("remedy", "remove %s now".formatted(flag(mode)))
           .log("quorum recovery completed");
-      note(flag(asked), survivor, identity);
+      writeMarker(flag(mode), survivor, identity);
     }
   }
 
@@ -128,12 +128,12 @@ public final class QuorumRecovery {
   ///
   /// @param name this member's name
   /// @throws StoreFault `CLUSTER_GIVEN_UP` if another member is the survivor
-  void obey(QuorumSurvivors survivors, String name) throws IOException {
+  void applySurvivors(QuorumSurvivors survivors, String name) throws IOException {
     if (survivors.nameByCluster().isEmpty() || !hasData()) {
       return;
     }
-    long cluster = WriteAheadLog.identity(disk, DataLayout.WAL).clusterId();
-    Optional<String> chosen = survivors.of(cluster);
+    long cluster = WriteAheadLog.readIdentity(disk, DataLayout.WAL).clusterId();
+    Optional<String> chosen = survivors.survivorOf(cluster);
     if (chosen.isEmpty()) {
       return;
     }
@@ -151,10 +151,10 @@ public final class QuorumRecovery {
     try (WriteAheadLog log = opened.log()) {
       Survivor survivor = survivor(Recovery.RECOVER_QUORUM, opened.recovered());
       if (!survivor.alone()) {
-        note(
+        writeMarker(
             "--quorum-survivors",
             survivor,
-            goOnAlone(Recovery.RECOVER_QUORUM, survivor, log, opened.recovered()));
+            becomeOnlyMember(Recovery.RECOVER_QUORUM, survivor, log, opened.recovered()));
       }
     }
   }
@@ -164,15 +164,15 @@ public final class QuorumRecovery {
   }
 
   /// Writes the entries that remove all other members, and returns the WAL's resulting identity.
-  private LogIdentity goOnAlone(
-      Recovery asked, Survivor survivor, WriteAheadLog log, RecoveredLog found) throws IOException {
-    if (asked != Recovery.FORCE_NEW_CLUSTER) {
+  private LogIdentity becomeOnlyMember(
+      Recovery mode, Survivor survivor, WriteAheadLog log, RecoveredLog found) throws IOException {
+    if (mode != Recovery.FORCE_NEW_CLUSTER) {
       Layouts.requireWalReplaceable(disk);
     }
     List<Payload> payloads = new ArrayList<>();
     // The recovery entry comes first, so that no log has the removals without it.
-    if (survivor.reaches(LevelEntries.RECOVERY_LEVEL, log)) {
-      payloads.add(LevelEntries.recovery(randomId()));
+    if (survivor.reachesLevel(LevelEntries.RECOVERY_LEVEL, log)) {
+      payloads.add(LevelEntries.recoveryPayload(randomId()));
     }
     payloads.addAll(survivor.removals());
     List<Entry> entries = survivor.entriesOf(payloads);
@@ -180,10 +180,10 @@ public final class QuorumRecovery {
     LogIdentity identity = found.identity();
     HardState after =
         new HardState(survivor.term(), identity.memberId(), entries.getLast().index());
-    if (asked == Recovery.FORCE_NEW_CLUSTER) {
+    if (mode == Recovery.FORCE_NEW_CLUSTER) {
       // The first entry overwrites the entries that are not known to be committed.
       log.append(entries);
-      log.hardState(after);
+      log.setHardState(after);
       log.sync();
     } else {
       identity = new LogIdentity(identity.memberId(), randomId());
@@ -212,7 +212,7 @@ public final class QuorumRecovery {
       long id, AppliedMetadata applied, ConfState conf, long lastIndex, long term, boolean alone) {
     /// Whether the cluster has at least this feature level after the last entry that is kept. The
     /// entry that raises the level may not be applied yet.
-    boolean reaches(FeatureLevel level, WriteAheadLog log) throws IOException {
+    boolean reachesLevel(FeatureLevel level, WriteAheadLog log) throws IOException {
       boolean reached = !applied.features().level().isBelow(level);
       for (long from = applied.index() + 1; !reached && from <= lastIndex; ) {
         List<Entry> batch = log.read(from, READ_BYTES);
@@ -258,14 +258,14 @@ public final class QuorumRecovery {
     }
   }
 
-  private Survivor survivor(Recovery asked, RecoveredLog found) throws IOException {
-    AppliedMetadata standing = standing(found);
-    long committed = Math.max(found.hardState().commit(), standing.index());
-    long kept = asked == Recovery.FORCE_NEW_CLUSTER ? committed : found.lastIndex();
-    ConfState conf = standing.conf();
-    long term = Math.max(found.hardState().term(), standing.term());
+  private Survivor survivor(Recovery mode, RecoveredLog found) throws IOException {
+    AppliedMetadata applied = readAppliedMetadata(found);
+    long committed = Math.max(found.hardState().commit(), applied.index());
+    long kept = mode == Recovery.FORCE_NEW_CLUSTER ? committed : found.lastIndex();
+    ConfState conf = applied.conf();
+    long term = Math.max(found.hardState().term(), applied.term());
     for (Entry entry : found.membershipChanges()) {
-      if (entry.index() > standing.index()
+      if (entry.index() > applied.index()
           && entry.index() <= kept
           && entry.payload() instanceof Payload.Membership(ConfChange change)) {
         conf = conf.after(change, entry.index());
@@ -282,15 +282,15 @@ public final class QuorumRecovery {
     boolean alone =
         conf.voters().size() + conf.learners().size() == 1
             && found.membershipChanges().stream().allMatch(entry -> entry.index() <= committed);
-    return new Survivor(self, standing, conf, kept, term + 1, alone);
+    return new Survivor(self, applied, conf, kept, term + 1, alone);
   }
 
-  private AppliedMetadata standing(RecoveredLog found) throws IOException {
-    String directory = new StateDirectory(disk).current(found.snapshot().index());
+  private AppliedMetadata readAppliedMetadata(RecoveredLog found) throws IOException {
+    String directory = new StateDirectory(disk).recoverCurrent(found.snapshot().index());
     try (StateStore store = stores.open(directory)) {
-      AppliedMetadata standing = ReplicatedState.standingOf(store, configured);
-      StartupChecks.lostState(standing, found.snapshot());
-      return standing;
+      AppliedMetadata applied = ReplicatedState.readAppliedMetadata(store, configured);
+      StartupChecks.requireStateReachesWal(applied, found.snapshot());
+      return applied;
     }
   }
 
@@ -299,7 +299,8 @@ public final class QuorumRecovery {
     return randomness.nextLong() | 1;
   }
 
-  private void note(String flag, Survivor survivor, LogIdentity identity) throws IOException {
+  private void writeMarker(String flag, Survivor survivor, LogIdentity identity)
+      throws IOException {
     if (!marker.exists()) {
       marker.replace(
           "%s at entry %d, cluster %016x%n"
@@ -307,8 +308,8 @@ public final class QuorumRecovery {
     }
   }
 
-  private static String flag(Recovery asked) {
-    return asked == Recovery.FORCE_NEW_CLUSTER ? "--force-new-cluster" : "--recover-quorum";
+  private static String flag(Recovery mode) {
+    return mode == Recovery.FORCE_NEW_CLUSTER ? "--force-new-cluster" : "--recover-quorum";
   }
 
   private static StoreFault refused(String because, String remedy) {

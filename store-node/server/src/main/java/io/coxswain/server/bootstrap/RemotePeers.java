@@ -51,7 +51,7 @@ public final class RemotePeers implements Bootstrap.Census {
   public Cluster find(List<List<URI>> addresses) throws InterruptedException {
     RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
     for (int round = 0; ; round++) {
-      Optional<Cluster> newest = newest(recall.round());
+      Optional<Cluster> newest = newestCluster(recall.sendRound());
       if (newest.isPresent()) {
         return newest.get();
       }
@@ -64,9 +64,9 @@ public final class RemotePeers implements Bootstrap.Census {
   ///
   /// @throws ConfigRefused if the replies come from more than one cluster, so that the intended one
   ///     is unknown. This can follow a quorum recovery while the old majority is still running.
-  public static Optional<Cluster> newest(List<RecallReply> answers) {
+  public static Optional<Cluster> newestCluster(List<RecallReply> replies) {
     List<RecallReply> members =
-        answers.stream().filter(reply -> reply.getMembersCount() > 0).toList();
+        replies.stream().filter(reply -> reply.getMembersCount() > 0).toList();
     List<String> clusters =
         members.stream()
             .map(reply -> Long.toHexString(reply.getClusterId()))
@@ -108,25 +108,26 @@ public final class RemotePeers implements Bootstrap.Census {
   /// @return the plan, revised if the membership has changed
   /// @throws StoreFault if a voter reports that this member has run before, or if this member was
   ///     restored while its cluster is still running
-  public Bootstrap.Plan admit(Bootstrap.Plan plan) throws IOException, InterruptedException {
-    if (plan.answersNeeded() > 0) {
-      Bootstrap.Plan current = ask(plan, plan.question());
-      return ask(current, current.registration());
+  public Bootstrap.Plan awaitAdmission(Bootstrap.Plan plan)
+      throws IOException, InterruptedException {
+    if (plan.repliesNeeded() > 0) {
+      Bootstrap.Plan current = awaitConfirmations(plan, plan.checkRequest());
+      return awaitConfirmations(current, current.registrationRequest());
     }
-    if (plan.foundsAlone()) {
+    if (plan.bootstrapsAlone()) {
       Thread.sleep(CALLED_WITHIN.toMillis());
     } else if (!plan.others().isEmpty()) {
-      requireNoOtherCluster(plan, askBriefly(plan.others()));
+      requireNoOtherCluster(plan, pollBriefly(plan.others()));
     }
     return plan;
   }
 
   /// The responses of the addresses that are up. A host that is down delays the start by a few rounds at most.
-  private List<RecallReply> askBriefly(List<List<URI>> addresses) throws InterruptedException {
+  private List<RecallReply> pollBriefly(List<List<URI>> addresses) throws InterruptedException {
     RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
-    List<RecallReply> replies = recall.round();
+    List<RecallReply> replies = recall.sendRound();
     for (int round = 1; round < BRIEF_ROUNDS_MAX && recall.isWaiting(); round++) {
-      replies = recall.round();
+      replies = recall.sendRound();
     }
     return replies;
   }
@@ -153,42 +154,42 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  private Bootstrap.Plan ask(Bootstrap.Plan plan, RecallRequest request)
+  private Bootstrap.Plan awaitConfirmations(Bootstrap.Plan plan, RecallRequest request)
       throws InterruptedException {
     RepeatedRecall recall = recall(plan.others(), request);
     for (int round = 0; ; round++) {
-      List<RecallReply> answers = recall.round();
-      int counted = requireUnknown(answers, request.getMemberId());
-      Optional<Bootstrap.Plan> revised = plan.revisedBy(answers);
+      List<RecallReply> replies = recall.sendRound();
+      int counted = requireUnknown(replies, request.getMemberId());
+      Optional<Bootstrap.Plan> revised = plan.revisedBy(replies);
       if (revised.isPresent()) {
-        return ask(revised.get(), request);
+        return awaitConfirmations(revised.get(), request);
       }
-      if (counted >= plan.answersNeeded()) {
+      if (counted >= plan.repliesNeeded()) {
         return plan;
       }
       pause(
           round,
           "the data directory is empty, so %d of %s must confirm that this member has not run before; %d confirmed%s%s"
               .formatted(
-                  plan.answersNeeded(),
+                  plan.repliesNeeded(),
                   plan.others(),
                   counted,
                   recall.failures(),
-                  plan.genesisMember() ? JOIN_INSTEAD : ""));
+                  plan.initialMember() ? JOIN_INSTEAD : ""));
     }
   }
 
   /// Returns the number of replies from voters. Other replies are ignored.
   ///
   /// @throws StoreFault if a voter reports that the member has run before or was removed
-  public static int requireUnknown(List<RecallReply> answers, long memberId) {
-    List<RecallReply> voters = answers.stream().filter(RecallReply::getVoter).toList();
-    voters.forEach(answer -> requireUnknown(answer, memberId));
+  public static int requireUnknown(List<RecallReply> replies, long memberId) {
+    List<RecallReply> voters = replies.stream().filter(RecallReply::getVoter).toList();
+    voters.forEach(reply -> requireUnknown(reply, memberId));
     return voters.size();
   }
 
-  private static void requireUnknown(RecallReply answer, long memberId) {
-    Recollection known = answer.getRecollection();
+  private static void requireUnknown(RecallReply reply, long memberId) {
+    Recollection known = reply.getRecollection();
     if (known.getRemoved()) {
       throw new StoreFault(
           FaultCode.MEMBER_REMOVED,
@@ -202,7 +203,7 @@ public final class RemotePeers implements Bootstrap.Census {
           FaultCode.DATA_MISSING,
           "Member %x has lost its data".formatted(memberId),
           "its data directory is empty although member %x reports that it has run before"
-              .formatted(answer.getMemberId()),
+              .formatted(reply.getMemberId()),
           "Restore the data directory, or remove this member from the cluster, add a new"
               + " one and start it with an empty data directory.");
     }

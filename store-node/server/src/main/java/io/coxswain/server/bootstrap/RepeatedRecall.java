@@ -43,7 +43,7 @@ final class RepeatedRecall {
   }
 
   /// Sends the request to every address once more, and returns the newest response of each.
-  List<RecallReply> round() throws InterruptedException {
+  List<RecallReply> sendRound() throws InterruptedException {
     CountDownLatch ended = new CountDownLatch(attempts.size());
     attempts.forEach((address, earlier) -> {
       CompletableFuture<RecallReply> attempt =
@@ -54,16 +54,16 @@ final class RepeatedRecall {
     var _ = ended.await(retry.toNanos(), TimeUnit.NANOSECONDS);
     failures.clear();
     List<RecallReply> replies = new ArrayList<>();
-    attempts.forEach((address, made) -> collect(address, made, replies));
+    attempts.forEach((address, calls) -> collect(address, calls, replies));
     return replies;
   }
 
   private void collect(
-      URI address, List<CompletableFuture<RecallReply>> made, List<RecallReply> replies) {
-    for (int i = made.size() - 1; i >= 0; i--) {
-      CompletableFuture<RecallReply> attempt = made.get(i);
+      URI address, List<CompletableFuture<RecallReply>> calls, List<RecallReply> replies) {
+    for (int i = calls.size() - 1; i >= 0; i--) {
+      CompletableFuture<RecallReply> attempt = calls.get(i);
       if (attempt.isDone()) {
-        made.subList(0, i).clear();
+        calls.subList(0, i).clear();
         if (attempt.isCompletedExceptionally()) {
           Status status = Status.fromThrowable(attempt.exceptionNow());
           failures.add("%s: %s".formatted(address, describe(status)));
@@ -90,7 +90,7 @@ final class RepeatedRecall {
 
   /// Whether an address has neither responded nor failed yet.
   boolean isWaiting() {
-    return attempts.values().stream().anyMatch(made -> made.stream().noneMatch(Future::isDone));
+    return attempts.values().stream().anyMatch(calls -> calls.stream().noneMatch(Future::isDone));
   }
 
   /// Why addresses have not responded, in parentheses for the end of a message; empty if all have.

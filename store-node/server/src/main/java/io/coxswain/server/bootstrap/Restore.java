@@ -119,7 +119,7 @@ public final class Restore {
     LogIdentity identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
     SnapshotImport.Summary content;
     List<String> locked;
-    try (StateStore store = stores.open(new StateDirectory(disk).current(0))) {
+    try (StateStore store = stores.open(new StateDirectory(disk).recoverCurrent(0))) {
       content = SnapshotImport.run(file, store, memory, request.bumpRevision());
       // An import must accept every write that its source has accepted, so it runs without limits.
       TenantAccounts.restore(
@@ -129,14 +129,14 @@ public final class Restore {
         locked = resetUsers(new StoredAuth(view), batch, request.users());
         switch (request.follows()) {
           case NONE -> {}
-          case ETCD -> ImportGate.close(batch, content.appliedIndex());
-          case PRIMARY -> StandbyGate.follow(batch, requirePrimary(content));
+          case ETCD -> ImportGate.markFollowing(batch, content.appliedIndex());
+          case PRIMARY -> StandbyGate.markStandby(batch, requirePrimary(content));
         }
         store.write(batch);
       }
-      writeLog(identity, cluster, found(store, cluster));
+      writeLog(identity, cluster, applyInitialEntries(store, cluster));
     }
-    DirectoryIds.registerFounders(disk, cluster);
+    DirectoryIds.registerInitialMembers(disk, cluster);
     finish(disk, initialLevel(content.start()));
     return new Restored(identity, content, locked);
   }
@@ -185,7 +185,7 @@ public final class Restore {
     }
     return switch (wanted) {
       case KEEP, KEEP_IF_OFF -> List.of();
-      case LOCK, LOCK_AND_OFF -> auth.lock(batch, wanted == RestoreConfig.Users.LOCK);
+      case LOCK, LOCK_AND_OFF -> auth.lockOutUsers(batch, wanted == RestoreConfig.Users.LOCK);
     };
   }
 
@@ -210,12 +210,12 @@ public final class Restore {
     disk.createDirectories(DataLayout.RESTORING);
     disk.syncDirectory("");
     disk.delete(DataLayout.MEMBER);
-    DirectoryIds.prepare(disk);
+    DirectoryIds.createMemberDirectory(disk);
   }
 
   /// Applies the first entries of the cluster to the store, and flushes it.
-  private ConfState found(StateStore store, NewCluster cluster) throws IOException {
-    AppliedMetadata empty = ReplicatedState.standingOf(store, configured);
+  private ConfState applyInitialEntries(StateStore store, NewCluster cluster) throws IOException {
+    AppliedMetadata empty = ReplicatedState.readAppliedMetadata(store, configured);
     ConfState conf = empty.conf();
     MemberList members = empty.members();
     for (Entry entry : cluster.entries()) {
@@ -244,10 +244,10 @@ public final class Restore {
   private void writeLog(LogIdentity identity, NewCluster cluster, ConfState conf)
       throws IOException {
     try (WriteAheadLog log = WriteAheadLog.create(disk, DataLayout.WAL, identity)) {
-      log.snapshot(
+      log.appendSnapshot(
           new LogSnapshot(
               conf.index(), cluster.hardState().term(), conf.voters(), conf.learners()));
-      log.hardState(cluster.hardState());
+      log.setHardState(cluster.hardState());
       log.sync();
     }
   }

@@ -65,21 +65,21 @@ public final class RevertGuard {
 
   /// The index that this member reports to its peers.
   public long appliedIndex() {
-    Opened now = opened;
-    return now == null ? 0 : now.appliedIndex.getAsLong();
+    Opened state = opened;
+    return state == null ? 0 : state.appliedIndex.getAsLong();
   }
 
   /// Checks that this member still has the entries that a peer has seen it apply.
   public synchronized void check(long peer, AppliedProgress remembered) {
-    Opened now = opened;
-    if (now == null) {
+    Opened state = opened;
+    if (state == null) {
       early.put(peer, remembered);
       return;
     }
     // Even a running process can be behind its own reports, if its VM was restored from a memory
     // snapshot.
-    long own = remembered.getBootId() == bootId ? appliedIndex() : now.start.lastIndex;
-    if (remembered.getIndex() > own && !now.start.removed.contains(peer)) {
+    long localIndex = remembered.getBootId() == bootId ? appliedIndex() : state.start.lastIndex;
+    if (remembered.getIndex() > localIndex && !state.start.removed.contains(peer)) {
       onReverted.accept(marker.record(peer, remembered.getIndex()));
     }
   }

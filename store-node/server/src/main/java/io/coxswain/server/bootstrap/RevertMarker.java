@@ -34,7 +34,7 @@ public final class RevertMarker {
   /// @throws StoreFault `DATA_REVERTED` if an earlier process wrote the marker
   void requireAbsent() throws IOException {
     if (file.exists()) {
-      throw fault(file.text());
+      throw fault(file.readText());
     }
   }
 

@@ -21,16 +21,16 @@ import java.util.Optional;
 /// must have lost an earlier log.
 ///
 /// @param alone whether the log lists only this member, or does not exist yet
-/// @param logIsAll whether the log starts at the first entry, and so holds every membership change
-public record SingleMemberGuard(boolean alone, boolean logIsAll) {
+/// @param logIsComplete whether the log starts at the first entry, and so holds every membership change
+public record SingleMemberGuard(boolean alone, boolean logIsComplete) {
   /// For all other members, whose data directories are registered with their peers.
   public static final SingleMemberGuard NONE = new SingleMemberGuard(false, false);
 
   /// For a member that is about to bootstrap a single-member cluster.
-  public static final SingleMemberGuard UNBORN = new SingleMemberGuard(true, true);
+  public static final SingleMemberGuard BOOTSTRAPPING = new SingleMemberGuard(true, true);
 
   /// The index of the entry that adds the initial member.
-  private static final long BIRTH = 1;
+  private static final long BOOTSTRAP_INDEX = 1;
 
   /// Creates the guard for an existing WAL.
   public static SingleMemberGuard of(RecoveredLog log) {
@@ -39,7 +39,7 @@ public record SingleMemberGuard(boolean alone, boolean logIsAll) {
     if (log.snapshot().index() == 0) {
       boolean addsItself =
           changes.size() == 1
-              && changes.getFirst().index() == BIRTH
+              && changes.getFirst().index() == BOOTSTRAP_INDEX
               && changes.getFirst().payload() instanceof Payload.Membership(ConfChange change)
               && change.memberId() == self;
       return new SingleMemberGuard(addsItself, true);
@@ -52,12 +52,13 @@ public record SingleMemberGuard(boolean alone, boolean logIsAll) {
   /// Returns a fault if a call from this peer proves that this member has lost its data.
   ///
   /// @param applied the applied member list; empty before this member takes part in Raft
-  public Optional<StoreFault> calledBy(long caller, Optional<MemberList> applied) {
-    boolean neverChanged = applied.map(list -> list.index() <= BIRTH).orElse(logIsAll);
-    return alone && neverChanged ? Optional.of(lost(caller)) : Optional.empty();
+  public Optional<StoreFault> checkCaller(long caller, Optional<MemberList> applied) {
+    boolean neverChanged =
+        applied.map(list -> list.index() <= BOOTSTRAP_INDEX).orElse(logIsComplete);
+    return alone && neverChanged ? Optional.of(dataLost(caller)) : Optional.empty();
   }
 
-  private static StoreFault lost(long caller) {
+  private static StoreFault dataLost(long caller) {
     return new StoreFault(
         FaultCode.DATA_MISSING,
         "This member has lost its data and was about to bootstrap its cluster a second time",

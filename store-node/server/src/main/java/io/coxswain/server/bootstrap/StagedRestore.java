@@ -58,7 +58,7 @@ public final class StagedRestore {
 
   /// Swaps in the named restore. Does nothing if it does not exist or was already swapped in. Safe
   /// to interrupt at any point.
-  public static void take(Disk disk, String name) throws IOException {
+  public static void swapIn(Disk disk, String name) throws IOException {
     String staged = DataLayout.STAGED + "/" + name;
     String replaced = DataLayout.REPLACED + "/" + name;
     AtomicFile taken = new AtomicFile(disk, replaced, "taken");

@@ -19,8 +19,8 @@ public final class StartupChecks {
   private StartupChecks() {}
 
   /// Fails if the member was removed from its cluster.
-  public static void removed(AppliedMetadata standing, long memberId) {
-    if (standing.members().isRemoved(memberId)) {
+  public static void requireNotRemoved(AppliedMetadata applied, long memberId) {
+    if (applied.members().isRemoved(memberId)) {
       throw new StoreFault(
           FaultCode.MEMBER_REMOVED,
           "This member cannot start",
@@ -31,7 +31,7 @@ public final class StartupChecks {
   }
 
   /// Returns the fault for an I/O error at startup: a full or failing disk, or a corrupt file.
-  public static StoreFault unusable(Path dataDir, IOException failure) {
+  public static StoreFault dataDirFault(Path dataDir, IOException failure) {
     if (failure instanceof StateStore.Damaged damage) {
       return StateFaults.damaged(damage);
     }
@@ -58,13 +58,13 @@ public final class StartupChecks {
 
   /// Fails if the state is so old that the WAL lacks the entries that follow it.
   ///
-  /// @param safe the snapshot after which the WAL starts
-  public static void lostState(AppliedMetadata standing, LogSnapshot safe) {
-    if (standing.index() < safe.index()) {
+  /// @param walStart the snapshot after which the WAL starts
+  public static void requireStateReachesWal(AppliedMetadata applied, LogSnapshot walStart) {
+    if (applied.index() < walStart.index()) {
       throw new StoreFault(
           FaultCode.DATA_MISSING,
           "The state store is at entry %d, before the first entry in the WAL (%d)"
-              .formatted(standing.index(), safe.index() + 1),
+              .formatted(applied.index(), walStart.index() + 1),
           DataLayout.STATE + " was deleted or replaced",
           "This member cannot rebuild the missing data. Remove it from the cluster and"
               + " add a new one with an empty data directory.");

@@ -54,22 +54,22 @@ public final class WalBootstrap {
     WriteAheadLog.Opened opened =
         WriteAheadLog.reopen(disk, DataLayout.WAL, config.limits().snapshotCatchupEntries());
     LogIdentity identity = opened.recovered().identity();
-    NewCluster genesis = NewCluster.of(config.bootstrap().cluster(), config.bootstrap().token());
-    boolean unborn =
+    NewCluster cluster = NewCluster.of(config.bootstrap().cluster(), config.bootstrap().token());
+    boolean lacksInitialEntries =
         opened.recovered().lastIndex() == 0
-            && genesis.clusterId() == identity.clusterId()
-            && genesis.holds(identity.memberId());
-    return unborn ? written(opened.log(), genesis) : opened;
+            && cluster.clusterId() == identity.clusterId()
+            && cluster.hasMember(identity.memberId());
+    return lacksInitialEntries ? writeInitialEntries(opened.log(), cluster) : opened;
   }
 
   /// Creates the WAL of an initial member.
-  public WriteAheadLog.Opened bear(NewCluster genesis, long memberId) throws IOException {
+  public WriteAheadLog.Opened bootstrap(NewCluster cluster, long memberId) throws IOException {
     refuseStateWithoutLog();
     disk.createDirectories(DataLayout.MEMBER);
     new FormatFile(disk).raiseTo(FeatureLevel.HIGHEST);
-    return written(
-        WriteAheadLog.create(disk, DataLayout.WAL, new LogIdentity(memberId, genesis.clusterId())),
-        genesis);
+    return writeInitialEntries(
+        WriteAheadLog.create(disk, DataLayout.WAL, new LogIdentity(memberId, cluster.clusterId())),
+        cluster);
   }
 
   /// Creates the empty WAL of a member that joins a running cluster and gets all data from the
@@ -85,9 +85,10 @@ public final class WalBootstrap {
     return WriteAheadLog.open(disk, DataLayout.WAL);
   }
 
-  private WriteAheadLog.Opened written(WriteAheadLog log, NewCluster genesis) throws IOException {
-    log.append(genesis.entries());
-    log.hardState(genesis.hardState());
+  private WriteAheadLog.Opened writeInitialEntries(WriteAheadLog log, NewCluster cluster)
+      throws IOException {
+    log.append(cluster.entries());
+    log.setHardState(cluster.hardState());
     log.sync();
     log.close();
     return WriteAheadLog.open(disk, DataLayout.WAL);

@@ -74,8 +74,8 @@ public final class WalDirectory {
   }
 
   private static void refuseForeignLog(Disk data, Disk log, String path) throws IOException {
-    boolean ofAnother = !pairing(log).isEmpty() && !pairing(log).equals(pairing(data));
-    if (ofAnother || !data.exists(DataLayout.MEMBER)) {
+    boolean pairedElsewhere = !pairing(log).isEmpty() && !pairing(log).equals(pairing(data));
+    if (pairedElsewhere || !data.exists(DataLayout.MEMBER)) {
       throw mismatch(
           "the WAL in %s belongs to another data directory".formatted(path),
           "Check --data-dir, --wal-dir and their mounts. If that data directory is"

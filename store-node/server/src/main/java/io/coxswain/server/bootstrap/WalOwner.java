@@ -32,13 +32,13 @@ public final class WalOwner {
   private static final long BATCH_BYTES = 1 << 20;
 
   private final Disk disk;
-  private final AtomicFile ofData;
-  private final AtomicFile ofWal;
+  private final AtomicFile dataOwnerFile;
+  private final AtomicFile walOwnerFile;
 
   public WalOwner(Disk disk) {
     this.disk = disk;
-    this.ofData = new AtomicFile(disk, DataLayout.MEMBER, DataLayout.OWNER_FILE);
-    this.ofWal = new AtomicFile(disk, DataLayout.WAL, DataLayout.OWNER_FILE);
+    this.dataOwnerFile = new AtomicFile(disk, DataLayout.MEMBER, DataLayout.OWNER_FILE);
+    this.walOwnerFile = new AtomicFile(disk, DataLayout.WAL, DataLayout.OWNER_FILE);
   }
 
   /// Checks the WAL, if there is one, and changes nothing.
@@ -48,8 +48,8 @@ public final class WalOwner {
     if (!disk.exists(DataLayout.WAL) || disk.exists(DataLayout.RESTORING)) {
       return;
     }
-    Optional<String> data = read(ofData);
-    Optional<String> wal = read(ofWal);
+    Optional<String> data = read(dataOwnerFile);
+    Optional<String> wal = read(walOwnerFile);
     boolean hasState = new StateDirectory(disk).exists();
     if (wal.isPresent()) {
       if (data.map(text -> !text.replace(PENDING, "").equals(wal.get())).orElse(hasState)) {
@@ -60,12 +60,12 @@ public final class WalOwner {
           "its directory has no segments",
           "If it is a mount point, mount its disk. To give a new member a WAL disk, pass it as"
               + " --wal-dir and remove member/wal. If the WAL is lost, replace the member.");
-    } else if (!isUnconverted() && isEtcds()) {
+    } else if (!isUnconverted() && isWrittenByEtcd()) {
       throw mismatch(
           "etcd wrote it",
           "If it was mounted over this member's own WAL, unmount it. If the directory is not"
               + " converted yet, restore or mount etcd's member/snap.");
-    } else if (hasState && data.isPresent() && !admitsUnmarked(data.get())) {
+    } else if (hasState && data.isPresent() && !allowsMissingOwnerFile(data.get())) {
       throw foreign("it lacks the file named owner that this member's WAL has");
     }
   }
@@ -78,8 +78,8 @@ public final class WalOwner {
 
   /// Whether a WAL without an owner file is acceptable. Either marking was interrupted, or a quorum
   /// recovery, perhaps by an older release, wrote the WAL with a new cluster ID.
-  private boolean admitsUnmarked(String data) throws IOException {
-    LogIdentity identity = WriteAheadLog.identity(disk, DataLayout.WAL);
+  private boolean allowsMissingOwnerFile(String data) throws IOException {
+    LogIdentity identity = WriteAheadLog.readIdentity(disk, DataLayout.WAL);
     return data.startsWith(prefixOf(identity))
         ? data.endsWith(PENDING)
         : data.startsWith("%016x ".formatted(identity.memberId()));
@@ -87,7 +87,7 @@ public final class WalOwner {
 
   /// Whether only etcd has written to the WAL. An etcd WAL that an older Coxswain release has
   /// appended to counts as the member's own, because no other WAL has those writes.
-  private boolean isEtcds() throws IOException {
+  private boolean isWrittenByEtcd() throws IOException {
     String last = ReadOnlyLog.segmentsIn(disk, DataLayout.WAL).getLast();
     try (Disk.File segment = disk.open(DataLayout.WAL + "/" + last)) {
       if (segment.size() != ETCD_SEGMENT_BYTES) {
@@ -108,18 +108,18 @@ public final class WalOwner {
 
   /// Marks a WAL that has passed [#check()] or was just written. May be interrupted anywhere.
   public void mark(Randomness randomness) throws IOException {
-    String text = read(ofWal).orElse(null);
+    String text = read(walOwnerFile).orElse(null);
     if (text == null) {
       text =
-          prefixOf(WriteAheadLog.identity(disk, DataLayout.WAL))
+          prefixOf(WriteAheadLog.readIdentity(disk, DataLayout.WAL))
               + "%016x".formatted(randomness.nextLong());
-      ofData.replace(text + PENDING);
-      ofWal.replace(text);
+      dataOwnerFile.replace(text + PENDING);
+      walOwnerFile.replace(text);
     }
-    if (!read(ofData).equals(Optional.of(text))) {
+    if (!read(dataOwnerFile).equals(Optional.of(text))) {
       // A killed process may have left the WAL's copy visible, but not durable.
       disk.syncDirectory(DataLayout.WAL);
-      ofData.replace(text);
+      dataOwnerFile.replace(text);
     }
   }
 
@@ -128,7 +128,7 @@ public final class WalOwner {
   }
 
   private static Optional<String> read(AtomicFile file) throws IOException {
-    return file.exists() ? Optional.of(file.text()) : Optional.empty();
+    return file.exists() ? Optional.of(file.readText()) : Optional.empty();
   }
 
   private static StoreFault foreign(String because) {

@@ -45,7 +45,7 @@ final class WalReplacement {
     disk.delete(DataLayout.WAL_RECOVERING);
     WriteAheadLog log = WriteAheadLog.create(disk, DataLayout.WAL_RECOVERING, identity);
     if (base.snapshot().index() > 0) {
-      log.snapshot(base.snapshot());
+      log.appendSnapshot(base.snapshot());
       log.sync();
     }
     for (long from = base.snapshot().index() + 1; from <= base.lastIndex(); ) {
@@ -55,7 +55,7 @@ final class WalReplacement {
       from += batch.size();
     }
     log.append(more);
-    log.hardState(hardState);
+    log.setHardState(hardState);
     log.sync();
     log.close();
     rename(DataLayout.WAL_RECOVERING, DataLayout.WAL_RECOVERED);

@@ -34,7 +34,7 @@ final class BlockingCall<R extends MessageLite> {
   private final ChunkedCall<?, ?> stream = ChunkedResponses.current();
   private final FairPool.Reservation reservation;
   private final long baseBytes;
-  private final AnswerBudget answers;
+  private final AnswerBudget responseBudget;
 
   // Guarded by this.
   private @Nullable Thread thread;
@@ -45,10 +45,13 @@ final class BlockingCall<R extends MessageLite> {
 
   /// Must be constructed in the call's handler.
   BlockingCall(
-      ServerCallStreamObserver<R> client, FairPool pool, long baseBytes, AnswerBudget answers) {
+      ServerCallStreamObserver<R> client,
+      FairPool pool,
+      long baseBytes,
+      AnswerBudget responseBudget) {
     this.client = client;
     this.baseBytes = baseBytes;
-    this.answers = answers;
+    this.responseBudget = responseBudget;
     this.reservation = pool.open(stream.origin().holder(), this::abort);
   }
 
@@ -122,7 +125,9 @@ final class BlockingCall<R extends MessageLite> {
     int bytes = response.getSerializedSize();
     if (TxnAnswers.needsPermit(bytes)) {
       CompletableFuture<AnswerBudget.Grant> grant =
-          answers.queueFor(bytes).take(stream.origin().holder(), bytes, false, stream::reset);
+          responseBudget
+              .queueFor(bytes)
+              .reserve(stream.origin().holder(), bytes, false, stream::reset);
       unread = grant;
       try {
         grant.get();
@@ -165,7 +170,7 @@ final class BlockingCall<R extends MessageLite> {
     }
     try {
       client.onError(
-          asEtcd(isAborted() ? WireError.TOO_MANY_REQUESTS.status() : statusOf(failure))
+          toEtcdStatus(isAborted() ? WireError.TOO_MANY_REQUESTS.status() : statusOf(failure))
               .asRuntimeException());
     } catch (RuntimeException | Error unsendable) {
       stream.reset();
@@ -183,7 +188,7 @@ final class BlockingCall<R extends MessageLite> {
 
   /// Reports etcd errors with the code `UNKNOWN`. etcd's lock and election services drop the code
   /// of inner errors, and its clients match on the text.
-  private static Status asEtcd(Status status) {
+  private static Status toEtcdStatus(Status status) {
     String text = status.getDescription();
     return text != null && text.startsWith("etcdserver: ")
         ? Status.UNKNOWN.withDescription(text)

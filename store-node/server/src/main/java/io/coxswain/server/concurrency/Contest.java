@@ -45,14 +45,14 @@ final class Contest {
 
   /// A contender's key in the queue.
   ///
-  /// @param created the key's create revision
+  /// @param createRevision the key's create revision
   /// @param hasValue whether the key holds the requested value; an existing key may hold another
   /// @param first whether the key was the oldest when the contender joined
   record Contender(
       ResponseHeader header,
       ByteString key,
       long lease,
-      long created,
+      long createRevision,
       boolean hasValue,
       boolean first) {}
 
@@ -64,23 +64,24 @@ final class Contest {
   /// The action that a contender runs after joining.
   @FunctionalInterface
   interface Part {
-    void play(Contender mine) throws InterruptedException, StatusException;
+    void run(Contender contender) throws InterruptedException, StatusException;
   }
 
-  /// Joins the queue and runs `part`. If that fails, deletes the key unless the client was
+  /// Joins the queue and runs `action`. If that fails, deletes the key unless the client was
   /// redirected.
-  void join(long lease, ByteString value, Part part) throws InterruptedException, StatusException {
-    Contender mine = enter(lease, value);
-    boolean played = false;
+  void join(long lease, ByteString value, Part action)
+      throws InterruptedException, StatusException {
+    Contender contender = enter(lease, value);
+    boolean succeeded = false;
     try {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      part.play(mine);
-      played = true;
+      action.run(contender);
+      succeeded = true;
     } finally {
-      if (!played && services.mayCleanUp()) {
-        leaveQuietly(mine);
+      if (!succeeded && services.tryClaimCleanup()) {
+        leaveQuietly(contender);
       }
     }
   }
@@ -106,7 +107,7 @@ final class Contest {
     // The same transaction finds the owner, so that a free lock takes a single write.
     RequestOp owner =
         RequestOp.newBuilder()
-            .setRequestRange(everybody().setSortOrder(SortOrder.ASCEND).setKeysOnly(true))
+            .setRequestRange(contendersQuery().setSortOrder(SortOrder.ASCEND).setKeysOnly(true))
             .build();
     TxnResponse entered =
         services.txnUninterruptibly(
@@ -148,8 +149,8 @@ final class Contest {
           services
               .kv()
               .range(
-                  everybody()
-                      .setMaxCreateRevision(contender.created() - 1)
+                  contendersQuery()
+                      .setMaxCreateRevision(contender.createRevision() - 1)
                       .setSortOrder(SortOrder.DESCEND)
                       .setKeysOnly(true)
                       .build());
@@ -165,23 +166,23 @@ final class Contest {
   RangeResponse owner() {
     // Use a transaction: `Range` would chunk a large value, which in-process calls do not support.
     TxnRequest.Builder read = TxnRequest.newBuilder();
-    read.addSuccessBuilder().setRequestRange(everybody().setSortOrder(SortOrder.ASCEND));
-    TxnResponse answer = services.kv().txn(read.build());
-    return answer.getResponses(0).getResponseRange().toBuilder()
-        .setHeader(answer.getHeader())
+    read.addSuccessBuilder().setRequestRange(contendersQuery().setSortOrder(SortOrder.ASCEND));
+    TxnResponse response = services.kv().txn(read.build());
+    return response.getResponses(0).getResponseRange().toBuilder()
+        .setHeader(response.getHeader())
         .build();
   }
 
-  private RangeRequest.Builder everybody() {
+  private RangeRequest.Builder contendersQuery() {
     return RangeRequest.newBuilder()
         .setKey(prefix)
-        .setRangeEnd(end())
+        .setRangeEnd(prefixEnd())
         .setSortTarget(SortTarget.CREATE)
         .setLimit(1);
   }
 
   /// Returns the range end for the prefix, by replacing its final `/` with the next byte, `0`.
-  private ByteString end() {
+  private ByteString prefixEnd() {
     return prefix.substring(0, prefix.size() - 1).concat(ByteString.copyFromUtf8("0"));
   }
 
@@ -199,7 +200,7 @@ final class Contest {
     try {
       while (true) {
         try {
-          if (isOver(call.read(RENEWAL_SECONDS, TimeUnit.SECONDS))) {
+          if (isWatchDone(call.read(RENEWAL_SECONDS, TimeUnit.SECONDS))) {
             return;
           }
         } catch (TimeoutException quiet) {
@@ -213,31 +214,34 @@ final class Contest {
 
   /// Whether the watch has delivered an event or has ended. If it ended without an event, the
   /// caller must read the keys again.
-  private static boolean isOver(@org.jspecify.annotations.Nullable WatchResponse heard) {
-    if (heard != null && heard.getCanceled() && heard.getCompactRevision() == 0) {
-      throw Status.UNKNOWN.withDescription(heard.getCancelReason()).asRuntimeException();
+  private static boolean isWatchDone(@org.jspecify.annotations.Nullable WatchResponse response) {
+    if (response != null && response.getCanceled() && response.getCompactRevision() == 0) {
+      throw Status.UNKNOWN.withDescription(response.getCancelReason()).asRuntimeException();
     }
-    return heard == null || heard.getCanceled() || heard.getEventsCount() > 0;
+    return response == null || response.getCanceled() || response.getEventsCount() > 0;
   }
 
   /// Waits for the next change to `key` or, if `key` is empty, for any put under the prefix.
   ///
   /// @return the events, or an empty list if the caller must read the keys again
-  List<Event> changes(Optional<ByteString> key, long from)
+  List<Event> awaitChanges(Optional<ByteString> key, long from)
       throws InterruptedException, StatusException {
     WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder().setStartRevision(from);
     if (key.isPresent()) {
       watch.setKey(key.get());
     } else {
-      watch.setKey(prefix).setRangeEnd(end()).addFilters(WatchCreateRequest.FilterType.NODELETE);
+      watch
+          .setKey(prefix)
+          .setRangeEnd(prefixEnd())
+          .addFilters(WatchCreateRequest.FilterType.NODELETE);
     }
     BlockingClientCall<WatchRequest, WatchResponse> call = services.watch(watch.build());
     try {
-      WatchResponse heard;
+      WatchResponse response;
       do {
-        heard = call.read();
-      } while (!isOver(heard));
-      return heard == null ? List.of() : heard.getEventsList();
+        response = call.read();
+      } while (!isWatchDone(response));
+      return response == null ? List.of() : response.getEventsList();
     } finally {
       call.cancel("the watch is complete", null);
     }
@@ -261,8 +265,8 @@ final class Contest {
   private void leaveQuietly(Contender contender) {
 
     try {
-      var _ = leave(contender.key(), contender.created());
-    } catch (StatusRuntimeException unheard) {
+      var _ = leave(contender.key(), contender.createRevision());
+    } catch (StatusRuntimeException ignored) {
       // The call has already failed, so there is no client to report this to.
     }
   }

@@ -47,27 +47,31 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
           contest.join(
               request.getLease(),
               request.getValue(),
-              mine -> {
-                if (!mine.hasValue()) {
+              contender -> {
+                if (!contender.hasValue()) {
                   var _ =
                       proclaim(
-                          services, mine.key(), mine.created(), mine.lease(), request.getValue());
+                          services,
+                          contender.key(),
+                          contender.createRevision(),
+                          contender.lease(),
+                          request.getValue());
                 }
-                contest.awaitTurn(mine);
-                call.respond(elected(request, mine));
+                contest.awaitTurn(contender);
+                call.respond(campaignResponse(request, contender));
               });
         });
   }
 
-  private static CampaignResponse elected(CampaignRequest request, Contender mine) {
+  private static CampaignResponse campaignResponse(CampaignRequest request, Contender contender) {
     return CampaignResponse.newBuilder()
-        .setHeader(mine.header())
+        .setHeader(contender.header())
         .setLeader(
             LeaderKey.newBuilder()
                 .setName(request.getName())
-                .setKey(mine.key())
-                .setRev(mine.created())
-                .setLease(mine.lease()))
+                .setKey(contender.key())
+                .setRev(contender.createRevision())
+                .setLease(contender.lease()))
         .build();
   }
 
@@ -76,7 +80,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.serve(
         client,
         (services, call) -> {
-          LeaderKey leader = known(request.hasLeader(), request.getLeader());
+          LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
           ResponseHeader header =
               proclaim(
                   services,
@@ -90,7 +94,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   private static ResponseHeader proclaim(
       OwnServices services, ByteString key, long created, long lease, ByteString value) {
-    TxnResponse told =
+    TxnResponse result =
         services
             .kv()
             .txn(
@@ -104,10 +108,10 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                                     .setValue(value)
                                     .setLease(lease)))
                     .build());
-    if (!told.getSucceeded()) {
-      throw unknown("election: not leader");
+    if (!result.getSucceeded()) {
+      throw unknownError("election: not leader");
     }
-    return told.getHeader();
+    return result.getHeader();
   }
 
   @Override
@@ -117,9 +121,9 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         (services, call) -> {
           RangeResponse found = new Contest(services, request.getName()).owner();
           if (found.getKvsCount() == 0) {
-            throw unknown("election: no leader");
+            throw unknownError("election: no leader");
           }
-          call.respond(answer(found.getHeader(), found.getKvs(0)));
+          call.respond(leaderResponse(found.getHeader(), found.getKvs(0)));
         });
   }
 
@@ -128,7 +132,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.serve(
         client,
         (services, call) -> {
-          LeaderKey leader = known(request.hasLeader(), request.getLeader());
+          LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
           Contest contest = new Contest(services, leader.getName());
           call.respond(
               ResignResponse.newBuilder()
@@ -162,10 +166,10 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
       throws InterruptedException, StatusException {
     RangeResponse found = contest.owner();
     if (found.getKvsCount() == 0) {
-      var _ = contest.changes(Optional.empty(), found.getHeader().getRevision() + 1);
+      var _ = contest.awaitChanges(Optional.empty(), found.getHeader().getRevision() + 1);
       return Optional.empty();
     }
-    call.sendAll(List.of(answer(found.getHeader(), found.getKvs(0))), found.getKvsList());
+    call.sendAll(List.of(leaderResponse(found.getHeader(), found.getKvs(0))), found.getKvsList());
     return Optional.of(new Observed(found.getKvs(0).getKey(), found.getHeader()));
   }
 
@@ -173,13 +177,14 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private static Optional<Observed> sendChanges(
       Contest contest, Observed last, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
-    List<Event> events = contest.changes(Optional.of(last.key()), last.header().getRevision() + 1);
+    List<Event> events =
+        contest.awaitChanges(Optional.of(last.key()), last.header().getRevision() + 1);
     List<LeaderResponse> values =
         events.stream()
             .takeWhile(event -> event.getType() != Event.EventType.DELETE)
             .map(Event::getKv)
             .map(leader ->
-                answer(
+                leaderResponse(
                     last.header().toBuilder().setRevision(leader.getModRevision()).build(), leader))
             .toList();
     call.sendAll(values, events);
@@ -188,18 +193,18 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         : Optional.of(new Observed(last.key(), values.getLast().getHeader()));
   }
 
-  private static LeaderKey known(boolean given, LeaderKey leader) {
+  private static LeaderKey requireLeaderKey(boolean given, LeaderKey leader) {
     if (!given) {
-      throw unknown("\"leader\" field must be provided");
+      throw unknownError("\"leader\" field must be provided");
     }
     return leader;
   }
 
-  private static LeaderResponse answer(ResponseHeader header, KeyValue leader) {
+  private static LeaderResponse leaderResponse(ResponseHeader header, KeyValue leader) {
     return LeaderResponse.newBuilder().setHeader(header).setKv(leader).build();
   }
 
-  private static StatusRuntimeException unknown(String text) {
+  private static StatusRuntimeException unknownError(String text) {
     return Status.UNKNOWN.withDescription(text).asRuntimeException();
   }
 }

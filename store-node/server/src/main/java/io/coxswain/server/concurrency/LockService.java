@@ -34,21 +34,25 @@ public final class LockService extends LockGrpc.LockImplBase {
           contest.join(
               request.getLease(),
               ByteString.EMPTY,
-              mine -> call.respond(await(services, contest, mine)));
+              contender -> call.respond(await(services, contest, contender)));
         });
   }
 
-  private static LockResponse await(OwnServices services, Contest contest, Contender mine)
+  private static LockResponse await(OwnServices services, Contest contest, Contender contender)
       throws InterruptedException, StatusException {
-    if (mine.first()) {
-      return LockResponse.newBuilder().setHeader(mine.header()).setKey(mine.key()).build();
+    if (contender.first()) {
+      return LockResponse.newBuilder()
+          .setHeader(contender.header())
+          .setKey(contender.key())
+          .build();
     }
-    contest.awaitTurn(mine);
-    RangeResponse still = services.kv().range(RangeRequest.newBuilder().setKey(mine.key()).build());
-    if (still.getKvsCount() == 0) {
+    contest.awaitTurn(contender);
+    RangeResponse ownKey =
+        services.kv().range(RangeRequest.newBuilder().setKey(contender.key()).build());
+    if (ownKey.getKvsCount() == 0) {
       throw Status.UNKNOWN.withDescription("mutex: session is expired").asRuntimeException();
     }
-    return LockResponse.newBuilder().setHeader(still.getHeader()).setKey(mine.key()).build();
+    return LockResponse.newBuilder().setHeader(ownKey.getHeader()).setKey(contender.key()).build();
   }
 
   @Override

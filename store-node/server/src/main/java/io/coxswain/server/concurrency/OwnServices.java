@@ -30,13 +30,13 @@ final class OwnServices {
   /// @param cleanup the claim on deleting the caller's key, which a redirect withdraws
   OwnServices(Channel services, CallerIdentity caller, WriteClaim cleanup) {
     this.cleanup = cleanup;
-    this.channel = caller.on(services);
+    this.channel = caller.attachTo(services);
   }
 
   /// Whether a failed call may delete its key. A redirected client continues with the same key on another member, and a late deletion
   /// would take the lock from it unnoticed.
-  boolean mayCleanUp() {
-    return cleanup.take();
+  boolean tryClaimCleanup() {
+    return cleanup.tryTake();
   }
 
   KVGrpc.KVBlockingStub kv() {

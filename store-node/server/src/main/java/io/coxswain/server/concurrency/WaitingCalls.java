@@ -22,7 +22,7 @@ public record WaitingCalls(
     Executor threads,
     FairPool shortCalls,
     FairPool waitingCalls,
-    AnswerBudget answers) {
+    AnswerBudget responseBudget) {
   /// The memory of a parked virtual thread and of both ends of its inner watch.
   private static final long CALL_BYTES = 16 << 10;
 
@@ -49,7 +49,7 @@ public record WaitingCalls(
 
   private <R extends MessageLite> void start(
       FairPool pool, long bytes, StreamObserver<R> client, Work<R> work) {
-    new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, answers)
+    new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, responseBudget)
         .start(
             threads,
             new OwnServices(services, CallerIdentity.current(), ChunkedResponses.current().claim()),

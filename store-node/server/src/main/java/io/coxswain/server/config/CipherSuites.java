@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 
 /// Cipher suites that `--cipher-suites` may name.
 final class CipherSuites {
-  static final List<String> NEWEST =
+  static final List<String> TLS_13 =
       List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-  static final Set<String> SERVED =
+  static final Set<String> SUPPORTED =
       Stream.concat(
-              NEWEST.stream(),
+              TLS_13.stream(),
               Stream.of("ECDSA", "RSA")
                   .flatMap(key ->
                       Stream.of(

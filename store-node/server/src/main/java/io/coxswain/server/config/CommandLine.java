@@ -23,9 +23,9 @@ final class CommandLine {
         into.put(key, body.substring(equals + 1), "--" + key);
       } else if (isBoolean(body)) {
         into.put(body, "true", argument);
-      } else if (next < arguments.size() && Settings.Collector.knows(body)) {
+      } else if (next < arguments.size() && Settings.Collector.isKnown(body)) {
         into.put(body, arguments.get(next++), argument);
-      } else if (Settings.Collector.knows(body)) {
+      } else if (Settings.Collector.isKnown(body)) {
         throw new ConfigRefused("%s needs a value.".formatted(argument));
       } else {
         into.put(body, "", argument);

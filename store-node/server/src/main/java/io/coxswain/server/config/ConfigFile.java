@@ -31,41 +31,44 @@ final class ConfigFile {
           if (TLS_SECTIONS.contains(key) && value instanceof Section tls) {
             tls.values()
                 .forEach((inner, one) ->
-                    take(
+                    addSetting(
                         tlsFlag(key, inner.toLowerCase(Locale.ROOT)),
                         one,
                         "'%s' of '%s' in %s".formatted(inner, written, path),
                         into));
           } else if (key.equals("discovery-config") && value instanceof Section discovery) {
-            takeDiscovery(discovery, "'%s' in %s".formatted(written, path), into);
+            addDiscoverySettings(discovery, "'%s' in %s".formatted(written, path), into);
           } else {
-            take(key, value, "'%s' in %s".formatted(written, path), into);
+            addSetting(key, value, "'%s' in %s".formatted(written, path), into);
           }
         });
   }
 
-  private static void take(String key, YamlValue value, String spelled, Settings.Collector into) {
+  private static void addSetting(
+      String key, YamlValue value, String displayName, Settings.Collector into) {
     if (key.equals(Flag.CONFIG_FILE.key())) {
-      throw new ConfigRefused(spelled + " cannot name another configuration file.");
+      throw new ConfigRefused(displayName + " cannot name another configuration file.");
     }
-    if (!Settings.Collector.knows(key)) {
-      into.warn(Settings.Collector.unknown(key, spelled) + " It is ignored.");
-    } else if (asksForSomething(value)) {
-      into.put(key, text(key, value, spelled), spelled);
+    if (!Settings.Collector.isKnown(key)) {
+      into.warn(Settings.Collector.unknownFlagMessage(key, displayName) + " It is ignored.");
+    } else if (hasValue(value)) {
+      into.put(key, text(key, value, displayName), displayName);
     }
   }
 
   /// Flattens `discovery-config`. Each leaf key maps to the flag `--discovery-KEY`, except that
   /// `username` maps to `--discovery-user`.
-  private static void takeDiscovery(Section section, String spelled, Settings.Collector into) {
+  private static void addDiscoverySettings(
+      Section section, String displayName, Settings.Collector into) {
     section
         .values()
         .forEach((written, value) -> {
           if (value instanceof Section inner) {
-            takeDiscovery(inner, spelled, into);
+            addDiscoverySettings(inner, displayName, into);
           } else {
             String key = written.toLowerCase(Locale.ROOT).replace("username", "user");
-            take("discovery-" + key, value, "'%s' of %s".formatted(written, spelled), into);
+            addSetting(
+                "discovery-" + key, value, "'%s' of %s".formatted(written, displayName), into);
           }
         });
   }
@@ -90,7 +93,7 @@ final class ConfigFile {
     }
   }
 
-  private static boolean asksForSomething(YamlValue value) {
+  private static boolean hasValue(YamlValue value) {
     return switch (value) {
       case Scalar scalar -> !scalar.isNull();
       case YamlValue.Sequence _ -> true;
@@ -98,9 +101,9 @@ final class ConfigFile {
     };
   }
 
-  private static String text(String key, YamlValue value, String spelled) {
+  private static String text(String key, YamlValue value, String displayName) {
     if (value instanceof Section && Flag.byKey(key).isPresent()) {
-      throw new ConfigRefused(spelled + " must be one value, not a section.");
+      throw new ConfigRefused(displayName + " must be one value, not a section.");
     }
     if (!(value instanceof Scalar scalar)) {
       return value.text();
@@ -109,21 +112,23 @@ final class ConfigFile {
       return scalar.booleanText();
     }
     return scalar.plain()
-        ? Flag.byKey(key).map(flag -> number(flag.kind(), scalar.text())).orElse(scalar.text())
+        ? Flag.byKey(key)
+            .map(flag -> normalizeNumber(flag.kind(), scalar.text()))
+            .orElse(scalar.text())
         : scalar.text();
   }
 
   /// Normalizes a YAML number as etcd does: `8e3` is an integer, and a duration without a unit is
   /// in nanoseconds.
-  private static String number(Flag.Kind kind, String text) {
+  private static String normalizeNumber(Flag.Kind kind, String text) {
     return switch (kind) {
-      case NUMBER -> writtenOut(text);
-      case DURATION -> nanoseconds(writtenOut(text));
+      case NUMBER -> toPlainNumber(text);
+      case DURATION -> nanoseconds(toPlainNumber(text));
       case TEXT, BOOLEAN, URLS -> text;
     };
   }
 
-  private static String writtenOut(String text) {
+  private static String toPlainNumber(String text) {
     return FLOAT.matcher(text).matches()
         ? new BigDecimal(text).stripTrailingZeros().toPlainString()
         : text;

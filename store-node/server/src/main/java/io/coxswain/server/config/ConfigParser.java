@@ -22,7 +22,8 @@ final class ConfigParser {
   private static final Duration PROGRESS_INTERVAL_MIN = Duration.ofMillis(100);
 
   /// Aliases of log levels that etcd's logger accepts.
-  private static final Map<String, String> LEVELS = Map.of("warning", "warn", "dpanic", "panic");
+  private static final Map<String, String> LEVEL_ALIASES =
+      Map.of("warning", "warn", "dpanic", "panic");
 
   private static final int BCRYPT_COST_MIN = 4;
   private static final int BCRYPT_COST_MAX = 31;
@@ -45,7 +46,9 @@ final class ConfigParser {
         new OwnUrls(settings, machine).read(listed.peerUrlsByName().getOrDefault(name, List.of()));
     // Without --initial-cluster, form a single-member cluster with the advertised peer URLs.
     InitialCluster cluster =
-        settings.has(INITIAL_CLUSTER) ? listed : InitialCluster.alone(name, urls.advertisePeer());
+        settings.has(INITIAL_CLUSTER)
+            ? listed
+            : InitialCluster.singleMember(name, urls.advertisePeer());
     return new NodeConfig(
         name,
         dataDir,
@@ -171,15 +174,15 @@ final class ConfigParser {
 
   /// As in etcd, 0 selects the default, and a value below the minimum is raised to the minimum.
   private Duration progressInterval() {
-    Duration asked = duration(WATCH_PROGRESS_NOTIFY_INTERVAL);
-    if (asked.isZero()) {
+    Duration configured = duration(WATCH_PROGRESS_NOTIFY_INTERVAL);
+    if (configured.isZero()) {
       return GoDuration.parse(WATCH_PROGRESS_NOTIFY_INTERVAL.defaultValue());
     }
-    if (asked.compareTo(PROGRESS_INTERVAL_MIN) < 0) {
+    if (configured.compareTo(PROGRESS_INTERVAL_MIN) < 0) {
       warnings.add("--watch-progress-notify-interval is raised to its minimum of 100ms");
       return PROGRESS_INTERVAL_MIN;
     }
-    return asked;
+    return configured;
   }
 
   private NodeConfig.Features features() {
@@ -222,7 +225,7 @@ final class ConfigParser {
 
   private NodeConfig.Logging.Level level() {
     String word = settings.get(LOG_LEVEL).toLowerCase(Locale.ROOT);
-    String level = LEVELS.getOrDefault(word, word);
+    String level = LEVEL_ALIASES.getOrDefault(word, word);
     return Stream.of(NodeConfig.Logging.Level.values())
         .filter(known -> known.name().equalsIgnoreCase(level))
         .findFirst()

@@ -68,7 +68,7 @@ public record DiscoverySettings(
         settings.list(DISCOVERY_ENDPOINTS).stream()
             .map(String::strip)
             .map(text ->
-                UrlList.one(DISCOVERY_ENDPOINTS, text.contains("://") ? text : scheme + text))
+                UrlList.parseOne(DISCOVERY_ENDPOINTS, text.contains("://") ? text : scheme + text))
             .toList();
     if (urls.isEmpty()
         || !urls.stream()

@@ -46,7 +46,7 @@ public enum FeatureGate {
   }
 
   /// Whether the gate has an effect in Coxswain. The other gates are accepted and ignored.
-  boolean isServed() {
+  boolean isSupported() {
     return Set.of(INITIAL_CORRUPT_CHECK, COMPACT_HASH_CHECK, LEASE_CHECKPOINT, ALL_ALPHA)
         .contains(this);
   }

@@ -30,7 +30,7 @@ record FeatureGates(Map<FeatureGate, Boolean> values) {
       FeatureGate gate =
           FeatureGate.named(name)
               .orElseThrow(() -> new ConfigRefused("unrecognized feature gate: " + name));
-      if (!gate.isServed()) {
+      if (!gate.isSupported()) {
         warnings.add("the feature gate %s is accepted and ignored".formatted(name));
       }
       values.put(gate, value.get());

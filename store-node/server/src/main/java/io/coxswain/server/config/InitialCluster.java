@@ -22,7 +22,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     peerUrlsByName = Collections.unmodifiableMap(copy);
   }
 
-  static InitialCluster alone(String name, List<URI> peerUrls) {
+  static InitialCluster singleMember(String name, List<URI> peerUrls) {
     return new InitialCluster(Map.of(name, peerUrls), "");
   }
 
@@ -48,7 +48,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
         throw new ConfigRefused(
             "--initial-cluster has \"%s\", which is not name=url.".formatted(part));
       }
-      URI url = UrlList.one(Flag.INITIAL_CLUSTER, part.substring(equals + 1));
+      URI url = UrlList.parseOne(Flag.INITIAL_CLUSTER, part.substring(equals + 1));
       if (!seen.add(url)) {
         throw new ConfigRefused("--initial-cluster names %s twice.".formatted(url));
       }
@@ -61,7 +61,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
   ///
   /// @throws ConfigRefused if the list is invalid or does not contain the name
   public List<URI> requireMember(String name) {
-    requireReadable();
+    requireValid();
     List<URI> listed = peerUrlsByName.get(name);
     if (listed == null) {
       throw new ConfigRefused(
@@ -71,7 +71,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
   }
 
   /// @throws ConfigRefused if the list could not be parsed
-  public void requireReadable() {
+  public void requireValid() {
     if (!mistake.isEmpty()) {
       throw new ConfigRefused(mistake);
     }

@@ -167,18 +167,18 @@ public record NodeConfig(
     public static final long QUOTA_BYTES_DEFAULT = 2L << 30;
 
     public Limits {
-      atLeast(Flag.SNAPSHOT_COUNT, snapshotCount, 1);
-      atLeast(Flag.SNAPSHOT_CATCHUP_ENTRIES, snapshotCatchupEntries, 1);
-      atLeast(Flag.MAX_TXN_OPS, maxTxnOps, 1);
-      atLeast(Flag.MAX_REQUEST_BYTES, maxRequestBytes, 1);
-      atLeast(Flag.MAX_LEARNERS, maxLearners, 0);
+      requireAtLeast(Flag.SNAPSHOT_COUNT, snapshotCount, 1);
+      requireAtLeast(Flag.SNAPSHOT_CATCHUP_ENTRIES, snapshotCatchupEntries, 1);
+      requireAtLeast(Flag.MAX_TXN_OPS, maxTxnOps, 1);
+      requireAtLeast(Flag.MAX_REQUEST_BYTES, maxRequestBytes, 1);
+      requireAtLeast(Flag.MAX_LEARNERS, maxLearners, 0);
       if (snapshotBytesPerSecond != 0) {
-        atLeast(
+        requireAtLeast(
             Flag.SNAPSHOT_BYTES_PER_SECOND, snapshotBytesPerSecond, SNAPSHOT_BYTES_PER_SECOND_MIN);
       }
     }
 
-    private static void atLeast(Flag flag, long value, long least) {
+    private static void requireAtLeast(Flag flag, long value, long least) {
       if (value < least) {
         throw new ConfigRefused(
             "%s must be at least %d, was %d.".formatted(flag.option(), least, value));

@@ -44,7 +44,7 @@ public record QuorumSurvivors(Map<Long, String> nameByCluster) {
   }
 
   /// The member to recover this cluster from, or empty if the cluster is not listed.
-  public Optional<String> of(long clusterId) {
+  public Optional<String> survivorOf(long clusterId) {
     return Optional.ofNullable(nameByCluster.get(clusterId));
   }
 }

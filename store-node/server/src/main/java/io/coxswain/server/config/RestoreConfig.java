@@ -62,7 +62,7 @@ public record RestoreConfig(
   private static final String BUMP = "bump-revision";
   private static final String MARK = "mark-compacted";
   private static final String SKIP = "skip-hash-check";
-  private static final Pattern OWN =
+  private static final Pattern RESTORE_FLAG =
       Pattern.compile(
           "--?(%s)(?:=(.*))?"
               .formatted(
@@ -72,28 +72,28 @@ public record RestoreConfig(
   /// @throws ConfigRefused if they are invalid
   public static RestoreConfig read(
       List<String> arguments, Map<String, String> environment, Machine machine) {
-    Map<String, String> own = new HashMap<>();
+    Map<String, String> flags = new HashMap<>();
     List<String> others = new ArrayList<>();
     Deque<String> rest = new ArrayDeque<>(arguments);
     if (!rest.isEmpty() && !rest.getFirst().startsWith("-")) {
-      own.put(FROM, rest.removeFirst());
+      flags.put(FROM, rest.removeFirst());
     }
     while (!rest.isEmpty()) {
       String argument = rest.removeFirst();
-      Matcher flag = OWN.matcher(argument);
+      Matcher flag = RESTORE_FLAG.matcher(argument);
       if (!flag.matches()) {
         others.add(argument);
       } else if (flag.group(2) != null) {
-        own.put(flag.group(1), flag.group(2));
+        flags.put(flag.group(1), flag.group(2));
       } else {
-        own.put(
+        flags.put(
             flag.group(1),
             Set.of(MARK, SKIP, IMPORTING, STANDBY).contains(flag.group(1))
                 ? "true"
                 : Objects.requireNonNullElse(rest.pollFirst(), ""));
       }
     }
-    String file = own.getOrDefault(FROM, "");
+    String file = flags.getOrDefault(FROM, "");
     if (file.isEmpty()) {
       throw new ConfigRefused(
           "restore needs --from FILE, a snapshot file such as etcdctl snapshot save writes.");
@@ -104,26 +104,26 @@ public record RestoreConfig(
           "restore cannot use discovery. List the members in --initial-cluster.");
     }
     var _ = member.bootstrap().cluster().requireMember(member.name());
-    if (own.containsKey(STAGE) && !member.walDir().isEmpty()) {
+    if (flags.containsKey(STAGE) && !member.walDir().isEmpty()) {
       throw new ConfigRefused(
           "--stage cannot be used with --wal-dir. Move both directories aside and restore"
               + " without --stage.");
     }
     return new RestoreConfig(
         file,
-        bump(own),
-        isTrue(own, SKIP),
-        users(own),
-        follows(own),
-        stageName(own.getOrDefault(STAGE, "")),
+        bump(flags),
+        isTrue(flags, SKIP),
+        users(flags),
+        follows(flags),
+        stageName(flags.getOrDefault(STAGE, "")),
         member);
   }
 
-  private static Follows follows(Map<String, String> own) {
-    if (!isTrue(own, STANDBY)) {
-      return isTrue(own, IMPORTING) ? Follows.ETCD : Follows.NONE;
+  private static Follows follows(Map<String, String> flags) {
+    if (!isTrue(flags, STANDBY)) {
+      return isTrue(flags, IMPORTING) ? Follows.ETCD : Follows.NONE;
     }
-    if (isTrue(own, IMPORTING) || bump(own) > 0 || users(own) != Users.KEEP) {
+    if (isTrue(flags, IMPORTING) || bump(flags) > 0 || users(flags) != Users.KEEP) {
       throw new ConfigRefused(
           "--standby keeps the primary's revisions and users; remove --importing and --users, and"
               + " set --bump-revision to 0.");
@@ -131,10 +131,10 @@ public record RestoreConfig(
     return Follows.PRIMARY;
   }
 
-  private static Users users(Map<String, String> own) {
+  private static Users users(Map<String, String> flags) {
     try {
       return Users.valueOf(
-          own.getOrDefault(USERS, "keep").toUpperCase(Locale.ROOT).replace('-', '_'));
+          flags.getOrDefault(USERS, "keep").toUpperCase(Locale.ROOT).replace('-', '_'));
     } catch (IllegalArgumentException _) {
       throw new ConfigRefused("--users must be keep, keep-if-off, lock or lock-and-off.");
     }
@@ -149,27 +149,27 @@ public record RestoreConfig(
     return text;
   }
 
-  private static long bump(Map<String, String> own) {
-    String text = own.getOrDefault(BUMP, "0");
+  private static long bump(Map<String, String> flags) {
+    String text = flags.getOrDefault(BUMP, "0");
     if (!text.matches("\\d{1,16}")) {
       throw new ConfigRefused(
           "--bump-revision must be a number of at most 16 digits, such as 1000000000, was \"%s\"."
               .formatted(text));
     }
     long bump = Long.parseLong(text);
-    if ((bump > 0) != isTrue(own, MARK)) {
+    if ((bump > 0) != isTrue(flags, MARK)) {
       throw new ConfigRefused(
           "--bump-revision and --mark-compacted must be used together, so that watchers"
               + " learn that revisions were skipped.");
     }
-    if (bump > 0 && isTrue(own, IMPORTING)) {
+    if (bump > 0 && isTrue(flags, IMPORTING)) {
       throw new ConfigRefused("--importing preserves etcd's revisions; remove --bump-revision.");
     }
     return bump;
   }
 
-  private static boolean isTrue(Map<String, String> own, String flag) {
-    return GoText.parseBoolean(own.getOrDefault(flag, "false"))
+  private static boolean isTrue(Map<String, String> flags, String flag) {
+    return GoText.parseBoolean(flags.getOrDefault(flag, "false"))
         .orElseThrow(() -> new ConfigRefused("--%s must be true or false.".formatted(flag)));
   }
 }

@@ -68,7 +68,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
     CommandLine.parse(arguments, flags);
     String file =
         flags
-            .given(Flag.CONFIG_FILE)
+            .explicitValue(Flag.CONFIG_FILE)
             .filter(name -> !name.isEmpty())
             .or(() -> Optional.ofNullable(environment.get(Flag.CONFIG_FILE.variable())))
             .orElse("");
@@ -100,7 +100,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
           String value = environment.getOrDefault(name, "");
           if (into.has(key)) {
             into.warn("the variable %s is shadowed by --%s".formatted(name, key));
-          } else if (!Collector.knows(key)) {
+          } else if (!Collector.isKnown(key)) {
             // A Kubernetes Service called "etcd" puts ETCD_SERVICE_HOST and its like into every
             // pod.
             into.warn("the variable %s is not known and is ignored".formatted(name));
@@ -114,19 +114,19 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
   /// accumulate.
   static final class Collector {
     private final Map<Flag, String> values = new EnumMap<>(Flag.class);
-    private final Map<String, String> unserved = new java.util.TreeMap<>();
+    private final Map<String, String> unsupported = new java.util.TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
     /// Whether the name is a known flag, supported or not.
-    static boolean knows(String key) {
+    static boolean isKnown(String key) {
       return Flag.byKey(key).isPresent() || UnsupportedFlags.find(key).isPresent();
     }
 
     boolean has(String key) {
-      return unserved.containsKey(key) || Flag.byKey(key).map(values::containsKey).orElse(false);
+      return unsupported.containsKey(key) || Flag.byKey(key).map(values::containsKey).orElse(false);
     }
 
-    Optional<String> given(Flag flag) {
+    Optional<String> explicitValue(Flag flag) {
       return Optional.ofNullable(values.get(flag));
     }
 
@@ -134,28 +134,28 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
       warnings.add(line);
     }
 
-    /// @param spelled the name as the user wrote it, for error messages
-    void put(String key, String value, String spelled) {
+    /// @param displayName the name as the user wrote it, for error messages
+    void put(String key, String value, String displayName) {
       Optional<Flag> flag = Flag.byKey(key);
       if (flag.isPresent() && flag.get() == Flag.FEATURE_GATES) {
         values.merge(flag.get(), value, (before, more) -> before + "," + more);
       } else if (flag.isPresent()) {
         values.put(flag.get(), value);
       } else if (UnsupportedFlags.find(key).isPresent()) {
-        unserved.put(key, value);
+        unsupported.put(key, value);
       } else {
-        throw new ConfigRefused(unknown(key, spelled));
+        throw new ConfigRefused(unknownFlagMessage(key, displayName));
       }
     }
 
     Settings toSettings() {
-      unserved.forEach(this::judge);
+      unsupported.forEach(this::checkUnsupported);
       return new Settings(values, warnings);
     }
 
-    private void judge(String key, String value) {
+    private void checkUnsupported(String key, String value) {
       UnsupportedFlags.Unserved flag = UnsupportedFlags.find(key).orElseThrow();
-      if (flag.harmless().contains(normal(key, value))) {
+      if (flag.harmless().contains(normalize(key, value))) {
         return;
       }
       switch (flag) {
@@ -168,21 +168,21 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
     }
 
     /// Normalizes Go's spellings of a boolean to `true` or `false`.
-    private static String normal(String key, String value) {
+    private static String normalize(String key, String value) {
       return UnsupportedFlags.isBoolean(key)
           ? GoText.parseBoolean(value).map(String::valueOf).orElse(value)
           : value;
     }
 
-    static String unknown(String key, String spelled) {
+    static String unknownFlagMessage(String key, String displayName) {
       List<String> known = new ArrayList<>();
       for (Flag flag : Flag.values()) {
         known.add(flag.key());
       }
       UnsupportedFlags.keys().forEach(known::add);
       return NearestName.of(key, known)
-          .map(near -> "%s is not known; did you mean --%s?".formatted(spelled, near))
-          .orElse("%s is not known; --help lists every flag.".formatted(spelled));
+          .map(near -> "%s is not known; did you mean --%s?".formatted(displayName, near))
+          .orElse("%s is not known; --help lists every flag.".formatted(displayName));
     }
   }
 }

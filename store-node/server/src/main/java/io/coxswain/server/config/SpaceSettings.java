@@ -6,15 +6,15 @@ import java.time.Duration;
 ///
 /// @param quotaBytes the data size that raises NOSPACE; 0 means no quota
 public record SpaceSettings(long quotaBytes, CompactionMode compaction) {
-  private static final int ROOM_PERCENT = 80;
+  private static final int RESUME_BELOW_PERCENT = 80;
 
   /// Whether the data is far enough below the quota to resume writes after NOSPACE.
-  public boolean leaveRoomFor(long usedBytes) {
-    return quotaBytes == 0 || usedBytes < quotaBytes / 100.0 * ROOM_PERCENT;
+  public boolean hasHeadroomFor(long usedBytes) {
+    return quotaBytes == 0 || usedBytes < quotaBytes / 100.0 * RESUME_BELOW_PERCENT;
   }
 
   /// Whether the quota is larger than that of `before`, or has been removed.
-  public boolean allowMoreThan(SpaceSettings before) {
+  public boolean hasLargerQuotaThan(SpaceSettings before) {
     return before.quotaBytes != 0 && (quotaBytes == 0 || quotaBytes > before.quotaBytes);
   }
 

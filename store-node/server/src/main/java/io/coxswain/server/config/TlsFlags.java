@@ -56,7 +56,7 @@ final class TlsFlags {
   ///
   /// @param listening URLs for clients, of any kind
   TlsSettings clients(List<URI> listening) {
-    Optional<KeyPair> given = own(CERT_FILE, KEY_FILE);
+    Optional<KeyPair> given = serverKeyPair(CERT_FILE, KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
       return selfSigned("client", selfSigned.get());
@@ -70,7 +70,7 @@ final class TlsFlags {
     return new TlsSettings(
         given,
         Optional.empty(),
-        calling(CLIENT_CERT_FILE, CLIENT_KEY_FILE),
+        clientKeyPair(CLIENT_CERT_FILE, CLIENT_KEY_FILE),
         settings.get(TRUSTED_CA_FILE),
         settings.has(TRUSTED_CA_FILE) || settings.isTrue(CLIENT_CERT_AUTH),
         settings.list(CLIENT_CERT_ALLOWED_HOSTNAME),
@@ -81,7 +81,7 @@ final class TlsFlags {
 
   /// TLS for peers.
   TlsSettings peers(List<URI> listening) {
-    Optional<KeyPair> given = own(PEER_CERT_FILE, PEER_KEY_FILE);
+    Optional<KeyPair> given = serverKeyPair(PEER_CERT_FILE, PEER_KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(PEER_AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
       return selfSigned("peer", selfSigned.get());
@@ -102,7 +102,7 @@ final class TlsFlags {
     return new TlsSettings(
         given,
         Optional.empty(),
-        calling(PEER_CLIENT_CERT_FILE, PEER_CLIENT_KEY_FILE),
+        clientKeyPair(PEER_CLIENT_CERT_FILE, PEER_CLIENT_KEY_FILE),
         settings.get(PEER_TRUSTED_CA_FILE),
         settings.has(PEER_TRUSTED_CA_FILE) || settings.isTrue(PEER_CLIENT_CERT_AUTH),
         names,
@@ -111,12 +111,12 @@ final class TlsFlags {
         protocols());
   }
 
-  /// @param refusal builds the error message from the first https URL if no certificate is given
+  /// @param errorMessage builds the error message from the first https URL if no certificate is given
   private static void requireCertificate(
-      Optional<KeyPair> given, List<URI> listening, Function<URI, String> refusal) {
+      Optional<KeyPair> given, List<URI> listening, Function<URI, String> errorMessage) {
     Optional<URI> secure = listening.stream().filter(Endpoint::isTls).findFirst();
     if (given.isEmpty() && secure.isPresent()) {
-      throw new ConfigRefused(refusal.apply(secure.get()));
+      throw new ConfigRefused(errorMessage.apply(secure.get()));
     }
   }
 
@@ -155,23 +155,24 @@ final class TlsFlags {
         protocols());
   }
 
-  private Optional<KeyPair> own(Flag certFile, Flag keyFile) {
-    return pair(certFile, keyFile, "KeyFile and CertFile must both be present[key: %s, cert: %s]");
+  private Optional<KeyPair> serverKeyPair(Flag certFile, Flag keyFile) {
+    return keyPair(
+        certFile, keyFile, "KeyFile and CertFile must both be present[key: %s, cert: %s]");
   }
 
-  private Optional<KeyPair> calling(Flag certFile, Flag keyFile) {
-    return pair(
+  private Optional<KeyPair> clientKeyPair(Flag certFile, Flag keyFile) {
+    return keyPair(
         certFile,
         keyFile,
         "ClientKeyFile and ClientCertFile must both be present or both absent: key: %s, cert: %s]");
   }
 
-  /// @param half the error message format for when only one of the two files is set
-  private Optional<KeyPair> pair(Flag certFile, Flag keyFile, String half) {
+  /// @param errorFormat the error message format for when only one of the two files is set
+  private Optional<KeyPair> keyPair(Flag certFile, Flag keyFile, String errorFormat) {
     String cert = settings.get(certFile);
     String key = settings.get(keyFile);
     if (cert.isEmpty() != key.isEmpty()) {
-      throw new ConfigRefused(String.format(half, key, cert));
+      throw new ConfigRefused(String.format(errorFormat, key, cert));
     }
     return cert.isEmpty() ? Optional.empty() : Optional.of(new KeyPair(cert, key));
   }
@@ -217,11 +218,11 @@ final class TlsFlags {
 
   /// Validates the requested cipher suites. The TLS 1.3 suites are not configurable, and are added
   /// whenever TLS 1.3 is enabled.
-  private static List<String> suites(List<String> wanted, boolean newest) {
+  private static List<String> suites(List<String> wanted, boolean tls13Enabled) {
     Set<String> suites = new LinkedHashSet<>();
     for (String given : wanted) {
       String name = given.endsWith(SHORT_CHACHA) ? given + "_SHA256" : given;
-      if (CipherSuites.SERVED.contains(name)) {
+      if (CipherSuites.SUPPORTED.contains(name)) {
         suites.add(name);
       } else if (!CipherSuites.OMITTED.contains(name)) {
         throw new ConfigRefused(
@@ -229,7 +230,8 @@ final class TlsFlags {
                 .formatted(given));
       }
     }
-    return Stream.concat(newest ? CipherSuites.NEWEST.stream() : Stream.empty(), suites.stream())
+    return Stream.concat(
+            tls13Enabled ? CipherSuites.TLS_13.stream() : Stream.empty(), suites.stream())
         .distinct()
         .toList();
   }

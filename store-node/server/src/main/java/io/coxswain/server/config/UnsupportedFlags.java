@@ -97,17 +97,17 @@ final class UnsupportedFlags {
 
   private static Map<String, Unserved> table() {
     Map<String, Unserved> table = new TreeMap<>();
-    ignoreWhatHasNoMeaningHere(table);
-    ignoreWhatIsSoAnyway(table);
-    ignoreDetailsOfWhatIsRefused(table);
-    refuseSecurity(table);
-    refuseDiscovery(table);
-    refuseV2(table);
+    ignoreIrrelevantFlags(table);
+    ignoreFixedBehaviourFlags(table);
+    ignoreTracingFlags(table);
+    addSecurityFlags(table);
+    addDiscoveryFlags(table);
+    addV2Flags(table);
     refuse(table, "tracing is not implemented", "enable-distributed-tracing", "false");
     return table;
   }
 
-  private static void ignoreWhatHasNoMeaningHere(Map<String, Unserved> table) {
+  private static void ignoreIrrelevantFlags(Map<String, Unserved> table) {
     ignore(table, "WAL segments are deleted as soon as no member needs them", "max-wals");
     ignore(
         table,
@@ -147,7 +147,7 @@ final class UnsupportedFlags {
     ignore(table, "pprof is specific to Go; use jcmd and Java Flight Recorder", "enable-pprof");
   }
 
-  private static void ignoreDetailsOfWhatIsRefused(Map<String, Unserved> table) {
+  private static void ignoreTracingFlags(Map<String, Unserved> table) {
     ignore(
         table,
         "tracing is not implemented",
@@ -157,7 +157,7 @@ final class UnsupportedFlags {
         "distributed-tracing-sampling-rate");
   }
 
-  private static void ignoreWhatIsSoAnyway(Map<String, Unserved> table) {
+  private static void ignoreFixedBehaviourFlags(Map<String, Unserved> table) {
     ignore(table, "etcd also ignores it", REMOVED_LONG_AGO.toArray(String[]::new));
     table.put("pre-vote", new Unserved.Ignored("pre-vote is always on", List.of("true")));
     table.put(
@@ -165,7 +165,7 @@ final class UnsupportedFlags {
         new Unserved.Ignored("a member acknowledges writes only after fsync", List.of("false")));
   }
 
-  private static void refuseSecurity(Map<String, Unserved> table) {
+  private static void addSecurityFlags(Map<String, Unserved> table) {
     ignore(
         table,
         "a peer's certificate is not checked against its source address",
@@ -177,7 +177,7 @@ final class UnsupportedFlags {
         "");
   }
 
-  private static void refuseDiscovery(Map<String, Unserved> table) {
+  private static void addDiscoveryFlags(Map<String, Unserved> table) {
     for (String key :
         List.of("discovery", "discovery-proxy", "discovery-srv", "discovery-srv-name")) {
       refuse(
@@ -201,7 +201,7 @@ final class UnsupportedFlags {
   }
 
   /// Flags of etcd 3.5, which configurations often set to their defaults.
-  private static void refuseV2(Map<String, Unserved> table) {
+  private static void addV2Flags(Map<String, Unserved> table) {
     refuse(
         table,
         "the v2 API is not served and its keys are not converted; move its clients to v3 first",

@@ -29,7 +29,7 @@ final class UrlList {
     }
     Set<URI> urls = new LinkedHashSet<>();
     for (String part : text.split(",", -1)) {
-      urls.add(one(flag, part));
+      urls.add(parseOne(flag, part));
     }
     return List.copyOf(urls);
   }
@@ -51,35 +51,35 @@ final class UrlList {
     return ADDRESS.matcher(host).matches();
   }
 
-  static URI one(Flag flag, String text) {
+  static URI parseOne(Flag flag, String text) {
     URI url;
     try {
       url = Endpoint.parseUrl(text);
     } catch (URISyntaxException malformed) {
-      throw refused(flag, text, "is not a URL");
+      throw invalidUrl(flag, text, "is not a URL");
     }
     String scheme = url.getScheme();
     Optional<String> file = Endpoint.socketFile(url);
     if (file.isPresent()) {
       if (file.get().getBytes(UTF_8).length > SOCKET_PATH_BYTES_MAX || file.get().indexOf(0) >= 0) {
-        throw refused(
+        throw invalidUrl(
             flag, text, "needs a path of at most %d bytes".formatted(SOCKET_PATH_BYTES_MAX));
       }
       return url;
     }
     if (scheme == null || !(scheme.equals("http") || scheme.equals("https"))) {
-      throw refused(flag, text, "needs the form http://host:port");
+      throw invalidUrl(flag, text, "needs the form http://host:port");
     }
     if (Endpoint.of(url).filter(endpoint -> endpoint.port() >= 0).isEmpty()) {
-      throw refused(flag, text, "needs the form http://host:port");
+      throw invalidUrl(flag, text, "needs the form http://host:port");
     }
     if (!url.getRawPath().isEmpty() || url.getRawQuery() != null) {
-      throw refused(flag, text, "must not contain a path");
+      throw invalidUrl(flag, text, "must not contain a path");
     }
     return url;
   }
 
-  private static ConfigRefused refused(Flag flag, String text, String why) {
+  private static ConfigRefused invalidUrl(Flag flag, String text, String why) {
     return new ConfigRefused("%s: \"%s\" %s.".formatted(flag.option(), text, why));
   }
 }

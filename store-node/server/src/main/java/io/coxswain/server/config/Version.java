@@ -13,7 +13,7 @@ public final class Version {
   private Version() {}
 
   /// Coxswain's version, as recorded by the build.
-  public static String ours() {
+  public static String current() {
     Properties properties = new Properties();
     try (InputStream in = requireNonNull(Version.class.getResourceAsStream("version.properties"))) {
       properties.load(in);
@@ -27,6 +27,6 @@ public final class Version {
   ///
   /// @param etcdApi the etcd version whose API the store implements
   public static String text(String etcdApi) {
-    return "etcd Version: %s%nCoxswain Store Version: %s%n".formatted(etcdApi, ours());
+    return "etcd Version: %s%nCoxswain Store Version: %s%n".formatted(etcdApi, current());
   }
 }

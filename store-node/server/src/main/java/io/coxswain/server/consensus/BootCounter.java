@@ -17,7 +17,7 @@ public final class BootCounter {
   /// @param disk must contain the directory [DataLayout#MEMBER]
   public static long next(Disk disk) throws IOException {
     AtomicFile file = new AtomicFile(disk, DataLayout.MEMBER, "boot-counter");
-    long next = file.exists() ? Long.parseLong(file.text()) + 1 : 1;
+    long next = file.exists() ? Long.parseLong(file.readText()) + 1 : 1;
     file.replace(Long.toString(next));
     return next;
   }

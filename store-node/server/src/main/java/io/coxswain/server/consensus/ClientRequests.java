@@ -31,7 +31,7 @@ final class ClientRequests {
   private final ReadIndexBatches reads;
 
   /// One callback for each submitted batch, in the order in which the core returns its results.
-  private final ArrayDeque<Consumer<ProposalResult>> handedIn = new ArrayDeque<>();
+  private final ArrayDeque<Consumer<ProposalResult>> resultHandlers = new ArrayDeque<>();
 
   /// @param core steps the Raft core with an input
   /// @param applier receives reads that wait for their read index to be applied
@@ -61,24 +61,25 @@ final class ClientRequests {
 
   /// Linearizable reads that failed, since the start. Any thread.
   long failedReads() {
-    return reads.failed();
+    return reads.failedReads();
   }
 
   /// Rounds of linearizable reads that had no response in the usual time, since the start. Any thread.
   long slowReadRounds() {
-    return reads.slow();
+    return reads.slowRounds();
   }
 
   /// Submits all queued writes and reads. Call it only while a leader is known. Otherwise requests
   /// wait for the next leader until they time out, as in etcd.
-  void handIn(long nowNanos) {
-    proposals.release();
+  void submit(long nowNanos) {
+    proposals.resume();
     for (var batch = proposals.nextBatch(); !batch.isEmpty(); batch = proposals.nextBatch()) {
-      List<ConsensusEvent.Propose> handed = batch;
-      core.accept(new Input.Propose(handed.stream().map(ConsensusEvent.Propose::payload).toList()));
-      handedIn.add(result -> answered(handed, result));
+      List<ConsensusEvent.Propose> submitted = batch;
+      core.accept(
+          new Input.Propose(submitted.stream().map(ConsensusEvent.Propose::payload).toList()));
+      resultHandlers.add(result -> onProposalResult(submitted, result));
     }
-    OptionalLong round = reads.close(nowNanos);
+    OptionalLong round = reads.startRound(nowNanos);
     if (round.isPresent()) {
       core.accept(new Input.ReadIndex(round.getAsLong()));
     }
@@ -86,63 +87,63 @@ final class ClientRequests {
 
   /// Proposes the payloads if this member is still the leader of `term`, and otherwise drops them.
   ///
-  /// @param now the core's current status, not the published view. The core may have learned of a
+  /// @param status the core's current status, not the published view. The core may have learned of a
   ///     new leader earlier in this turn. It would then forward the deposed leader's proposals,
   ///     such as revocations of leases that are still alive.
-  void proposeAsLeader(RaftStatus now, long term, List<Payload> payloads) {
-    if (now.role() == RoleKind.LEADER && now.term() == term) {
+  void proposeAsLeader(RaftStatus status, long term, List<Payload> payloads) {
+    if (status.role() == RoleKind.LEADER && status.term() == term) {
       core.accept(new Input.Propose(payloads));
-      handedIn.add(_ -> {});
+      resultHandlers.add(_ -> {});
     } else {
       LOG.debug("dropped a proposal from a former leader");
     }
   }
 
-  void proposeChange(RaftStatus now, ConsensusEvent.ProposeChange proposal) {
-    ReconfigCheck.Verdict verdict = proposal.judge().apply(now);
+  void proposeChange(RaftStatus status, ConsensusEvent.ProposeChange proposal) {
+    ReconfigCheck.Verdict verdict = proposal.check().apply(status);
     if (verdict instanceof ReconfigCheck.Verdict.Allowed(var change)) {
       core.accept(new Input.ProposeConfChange(change));
-      handedIn.add(result ->
+      resultHandlers.add(result ->
           proposal
-              .judged()
+              .onVerdict()
               .accept(
                   result instanceof ProposalResult.Refused(ProposalResult.Reason why)
-                      ? new ReconfigCheck.Verdict.Denied(error(why))
+                      ? new ReconfigCheck.Verdict.Denied(toWireError(why))
                       : verdict));
     } else {
-      proposal.judged().accept(verdict);
+      proposal.onVerdict().accept(verdict);
     }
   }
 
   /// Handles the read and proposal results in a Ready.
-  void take(Ready ready) {
+  void onReady(Ready ready) {
     ready.readStates().forEach(this::serve);
-    ready.droppedReads().forEach(reads::dropped);
-    ready.proposals().forEach(result -> handedIn.removeFirst().accept(result));
+    ready.droppedReads().forEach(reads::retryRound);
+    ready.proposals().forEach(result -> resultHandlers.removeFirst().accept(result));
   }
 
   private void serve(Ready.ReadState state) {
     List<CompletableFuture<Void>> readers =
-        reads.answered(state.requestId()).stream().map(ConsensusEvent.Read::reader).toList();
+        reads.completeRound(state.requestId()).stream().map(ConsensusEvent.Read::reader).toList();
     if (!readers.isEmpty()) {
       applier.accept(new ApplierEvent.Serve(state.index(), readers));
     }
   }
 
-  private void answered(List<ConsensusEvent.Propose> handed, ProposalResult result) {
+  private void onProposalResult(List<ConsensusEvent.Propose> submitted, ProposalResult result) {
     switch (result) {
-      case ProposalResult.Accepted accepted -> inFlight.add(handed, accepted.term());
-      case ProposalResult.Forwarded forwarded -> inFlight.add(handed, forwarded.term());
+      case ProposalResult.Accepted accepted -> inFlight.add(submitted, accepted.term());
+      case ProposalResult.Forwarded forwarded -> inFlight.add(submitted, forwarded.term());
       case ProposalResult.Refused(ProposalResult.Reason reason) ->
-          proposals.refused(handed, reason, this::refuse);
+          proposals.onRefused(submitted, reason, this::refuse);
     }
   }
 
   private void refuse(ConsensusEvent.Propose request, ProposalResult.Reason why) {
-    pending.requests().fail(request.requestId(), error(why));
+    pending.requests().fail(request.requestId(), toWireError(why));
   }
 
-  private static WireError error(ProposalResult.Reason reason) {
+  private static WireError toWireError(ProposalResult.Reason reason) {
     return switch (reason) {
       case NO_LEADER -> WireError.NO_LEADER;
       case TRANSFERRING -> WireError.LEADER_CHANGED;
@@ -157,7 +158,7 @@ final class ClientRequests {
   /// Proposes lost requests again once the first entry of `term` is applied. A request from an
   /// earlier term that is not applied by then can never commit.
   void proposeAgain(long term) {
-    List<ConsensusEvent.Propose> lost = inFlight.lostBefore(term);
+    List<ConsensusEvent.Propose> lost = inFlight.removeLostBefore(term);
     if (!lost.isEmpty()) {
       LOG.debug("proposing requests again that were lost in a leader change");
       proposals.addFirst(lost);
@@ -166,8 +167,8 @@ final class ClientRequests {
 
   /// Fails the requests in flight after a snapshot was installed, because it is unknown whether the
   /// snapshot includes them.
-  void giveUpUnknown() {
-    List<ConsensusEvent.Propose> unknown = inFlight.unknown();
+  void failInFlightAfterSnapshot() {
+    List<ConsensusEvent.Propose> unknown = inFlight.removeAll();
     if (!unknown.isEmpty()) {
       LOG.debug("abandoned requests whose result may be in the installed snapshot");
       unknown.forEach(request -> pending.requests().fail(request.requestId(), WireError.TIMEOUT));
@@ -178,7 +179,7 @@ final class ClientRequests {
   void expire(ConsensusView view, long oldestNanos) {
     pending.requests().expire(oldestNanos, view::timeoutError);
     pending.changes().expire(oldestNanos, view::timeoutError);
-    inFlight.forgetAnswered();
+    inFlight.removeCompleted();
     reads.fail(read -> read.startNanos() - oldestNanos <= 0, WireError.TIMEOUT);
   }
 

@@ -52,10 +52,10 @@ public sealed interface ConsensusEvent {
 
   /// A membership change to append if it passes the safety checks.
   ///
-  /// @param judge runs the checks on this lane against the current Raft status; must not block
-  /// @param judged receives the verdict. Allowed means appended, not committed.
+  /// @param check runs the checks on this lane against the current Raft status; must not block
+  /// @param onVerdict receives the verdict. Allowed means appended, not committed.
   record ProposeChange(
-      Function<RaftStatus, ReconfigCheck.Verdict> judge, Consumer<ReconfigCheck.Verdict> judged)
+      Function<RaftStatus, ReconfigCheck.Verdict> check, Consumer<ReconfigCheck.Verdict> onVerdict)
       implements ConsensusEvent {}
 
   /// A linearizable read. `reader` completes once everything committed before the read is applied.
@@ -68,5 +68,5 @@ public sealed interface ConsensusEvent {
   record Transfer(long target, CompletableFuture<Void> done) implements ConsensusEvent {}
 
   /// Requests the current Raft status.
-  record Describe(CompletableFuture<RaftStatus> answer) implements ConsensusEvent {}
+  record Describe(CompletableFuture<RaftStatus> result) implements ConsensusEvent {}
 }

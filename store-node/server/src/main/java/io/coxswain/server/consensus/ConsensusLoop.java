@@ -72,7 +72,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     void onLostEntry(long leader, long index);
 
     /// Called when the term or the leader changes.
-    void onConsensus(ConsensusView view);
+    void onLeaderOrTermChange(ConsensusView view);
 
     /// Reports the size of the log entries that are in memory.
     void onLogMemory(long bytes);
@@ -105,7 +105,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     this.outlets = outlets;
     this.views = views;
     this.deadlines = deadlines;
-    deadlines.follow(views.view().electionNanos());
+    deadlines.setElectionTimeout(views.view().electionNanos());
     this.calls =
         new ClientRequests(this::step, outlets::apply, pending, new ReadIndexBatches(ids::next));
     this.deferred = new DeferredMessages(outlets::send);
@@ -120,8 +120,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   }
 
   /// Whether this member leads. Any thread.
-  public boolean leads() {
-    return views.leads();
+  public boolean isLeader() {
+    return views.isLeader();
   }
 
   /// Leader changes seen since the start. Any thread.
@@ -141,14 +141,14 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
 
   /// Heartbeats sent late, since the start. Any thread.
   public long lateHeartbeats() {
-    return heartbeatDelays.late();
+    return heartbeatDelays.lateCount();
   }
 
   @Override
   public void on(ConsensusEvent event) {
     switch (event) {
       case ConsensusEvent.Feed(Input input) -> feed(input);
-      case ConsensusEvent.OfferSnapshot offer -> offer(offer);
+      case ConsensusEvent.OfferSnapshot offer -> offerSnapshot(offer);
       case ConsensusEvent.Persisted(long sequence) -> {
         step(new Input.Persisted(sequence));
         deferred.releaseUpTo(sequence);
@@ -156,8 +156,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
       case ConsensusEvent.PeersRead() -> {
         // A follower waits for the guard's full delay, because a leader on the same host was paused
         // too and is about to send its heartbeat.
-        if (leads() || view().leader() == 0) {
-          timerGuard.wasRead();
+        if (isLeader() || view().leader() == 0) {
+          timerGuard.onPeersRead();
         }
       }
       case ConsensusEvent.TermApplied(long term) -> {
@@ -175,8 +175,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
           step(new Input.TransferLeadership(target));
         }
       }
-      case ConsensusEvent.Describe(CompletableFuture<RaftStatus> answer) ->
-          answer.complete(raft.status());
+      case ConsensusEvent.Describe(CompletableFuture<RaftStatus> result) ->
+          result.complete(raft.status());
     }
   }
 
@@ -185,10 +185,10 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     do {
       leaderChanged = false;
       if (view().leader() != 0) {
-        calls.handIn(clock.nanoTime());
+        calls.submit(clock.nanoTime());
       }
       while (raft.hasReady()) {
-        carryOut(raft.takeReady());
+        processReady(raft.takeReady());
       }
     } while (leaderChanged);
     outlets.onLogMemory(raft.logBytesInMemory());
@@ -197,15 +197,17 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   /// Runs on the caller's thread, so that a proposal reaches the WAL, and a persisted entry reaches
   /// the applier, without a context switch.
   @Override
-  public boolean admitsGuests() {
+  public boolean runsOnCallerThread() {
     return true;
   }
 
   @Override
   public long nextDeadlineNanos() {
-    timerGuard.set(raft.nextDeadlineNanos(), steppedAtNanos);
-    long core = timerGuard.lookAtNanos();
-    return core == Long.MAX_VALUE || core - sweepAtNanos > 0 ? sweepAtNanos : core;
+    timerGuard.setDeadline(raft.nextDeadlineNanos(), steppedAtNanos);
+    long coreDeadline = timerGuard.nextCheckNanos();
+    return coreDeadline == Long.MAX_VALUE || coreDeadline - sweepAtNanos > 0
+        ? sweepAtNanos
+        : coreDeadline;
   }
 
   /// Ticks the core and expires calls. The core's deadline is the one that the preceding call of
@@ -213,7 +215,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   @Override
   public void onDeadline() {
     long now = clock.nanoTime();
-    if (timerGuard.goesOff(now)) {
+    if (timerGuard.shouldFire(now)) {
       step(new Input.Tick());
     }
     if (now - sweepAtNanos >= 0) {
@@ -225,7 +227,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     }
   }
 
-  private void offer(ConsensusEvent.OfferSnapshot offer) {
+  private void offerSnapshot(ConsensusEvent.OfferSnapshot offer) {
     boolean busy = raft.status().installingSnapshot();
     feed(new Input.Receive(offer.message()));
     if (busy || !raft.status().installingSnapshot()) {
@@ -234,21 +236,22 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   }
 
   private void feed(Input input) {
-    boolean answer = leads() && input instanceof Input.Receive(Message.HeartbeatReply _);
-    long gapBefore = answer ? raft.quorumContactGapNanos() : 0;
+    boolean isHeartbeatReply =
+        isLeader() && input instanceof Input.Receive(Message.HeartbeatReply _);
+    long gapBefore = isHeartbeatReply ? raft.quorumContactGapNanos() : 0;
     long stepBefore = steppedAtNanos;
     step(input);
-    if (raft.lostIndex() > 0 && input instanceof Input.Receive(Message.Heartbeat beat)) {
-      outlets.onLostEntry(beat.from(), raft.lostIndex());
+    if (raft.lostIndex() > 0 && input instanceof Input.Receive(Message.Heartbeat heartbeat)) {
+      outlets.onLostEntry(heartbeat.from(), raft.lostIndex());
     }
     outlets.onInput(input, steppedAtNanos);
-    if (answer && !raft.isOnlyVoter()) {
+    if (isHeartbeatReply && !raft.isOnlyVoter()) {
       // The core's clock advances only in steps, so add the time since the previous step.
       outlets.onContactGap(gapBefore + steppedAtNanos - stepBefore);
       outlets.onContactGap(raft.quorumContactGapNanos());
     }
     if (input instanceof Input.SnapshotInstalled) {
-      calls.giveUpUnknown();
+      calls.failInFlightAfterSnapshot();
     }
   }
 
@@ -257,7 +260,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     raft.step(input, steppedAtNanos);
   }
 
-  private void carryOut(Ready ready) {
+  private void processReady(Ready ready) {
     // 1. Send the messages that need not wait for the disk: heartbeats, and a leader's appends,
     // which go out in parallel with its own write (thesis 10.2.1).
     ready.messagesNow().forEach(this::send);
@@ -274,31 +277,33 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     if (!ready.committed().isEmpty()) {
       outlets.apply(new ApplierEvent.Committed(ready.committed()));
     }
-    calls.take(ready);
+    calls.onReady(ready);
     // 5. Publish the new state to other threads.
-    boolean leader = views.show(ready, steppedAtNanos);
-    ready.timing().ifPresent(timing -> deadlines.follow(timing.current().electionNanos()));
+    boolean leaderOrTermChanged = views.publish(ready, steppedAtNanos);
+    ready
+        .timing()
+        .ifPresent(timing -> deadlines.setElectionTimeout(timing.current().electionNanos()));
     ready.roleChange().ifPresent(change -> outlets.onRole(change, steppedAtNanos));
-    if (leader) {
+    if (leaderOrTermChanged) {
       leaderChanged = true;
-      onLeader(view());
+      onLeaderChange(view());
     }
   }
 
   private void send(Message message) {
-    if (message instanceof Message.Heartbeat beat) {
-      heartbeatDelays.sent(beat, clock.nanoTime());
+    if (message instanceof Message.Heartbeat heartbeat) {
+      heartbeatDelays.recordSent(heartbeat, clock.nanoTime());
     }
     outlets.send(message);
   }
 
-  private void onLeader(ConsensusView now) {
+  private void onLeaderChange(ConsensusView view) {
     LOG.atInfo()
-        .addKeyValue("role", now.role())
-        .addKeyValue("term", now.term())
-        .addKeyValue("leader", Long.toHexString(now.leader()))
+        .addKeyValue("role", view.role())
+        .addKeyValue("term", view.term())
+        .addKeyValue("leader", Long.toHexString(view.leader()))
         .log("Raft role or leader changed");
-    outlets.onConsensus(now);
-    transfers.onLeader(now.leader());
+    outlets.onLeaderOrTermChange(view);
+    transfers.onLeader(view.leader());
   }
 }

@@ -59,8 +59,8 @@ public record ConsensusView(
         role, term, leader, commit, leaderSinceNanos, electedNanos, nanos, learner);
   }
 
-  ConsensusView withLearner(boolean now) {
+  ConsensusView withLearner(boolean isLearner) {
     return new ConsensusView(
-        role, term, leader, commit, leaderSinceNanos, electedNanos, electionNanos, now);
+        role, term, leader, commit, leaderSinceNanos, electedNanos, electionNanos, isLearner);
   }
 }

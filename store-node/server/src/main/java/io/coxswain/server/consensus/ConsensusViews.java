@@ -33,7 +33,7 @@ public final class ConsensusViews {
   }
 
   /// Whether this member leads. Any thread.
-  public boolean leads() {
+  public boolean isLeader() {
     return view.role() == RoleKind.LEADER;
   }
 
@@ -45,7 +45,7 @@ public final class ConsensusViews {
   /// Publishes the changes in a Ready.
   ///
   /// @return whether the leader or the term changed
-  boolean show(Ready ready, long nowNanos) {
+  boolean publish(Ready ready, long nowNanos) {
     ConsensusView before = view;
     ConsensusView after = before;
     if (ready.hardState().isPresent()) {

@@ -12,8 +12,8 @@ final class DeferredMessages {
   private final Consumer<Message> send;
   private final ArrayDeque<Held> held = new ArrayDeque<>();
 
-  /// If `disk` is false, the messages wait only for the ones ahead of them.
-  private record Held(long sequence, boolean disk, List<Message> messages) {}
+  /// If `needsSync` is false, the messages wait only for the ones ahead of them.
+  private record Held(long sequence, boolean needsSync, List<Message> messages) {}
 
   DeferredMessages(Consumer<Message> send) {
     this.send = send;
@@ -21,10 +21,10 @@ final class DeferredMessages {
 
   /// Holds the Ready's `messagesAfterPersist`, or sends them at once if no fsync is outstanding.
   void hold(Ready ready) {
-    boolean disk = ready.needsPersist() && ready.mustSync();
-    if (disk || !held.isEmpty()) {
-      if (disk || !ready.messagesAfterPersist().isEmpty()) {
-        held.add(new Held(ready.sequence(), disk, ready.messagesAfterPersist()));
+    boolean needsSync = ready.needsPersist() && ready.mustSync();
+    if (needsSync || !held.isEmpty()) {
+      if (needsSync || !ready.messagesAfterPersist().isEmpty()) {
+        held.add(new Held(ready.sequence(), needsSync, ready.messagesAfterPersist()));
       }
     } else {
       ready.messagesAfterPersist().forEach(send);
@@ -33,7 +33,8 @@ final class DeferredMessages {
 
   /// Sends the messages that waited for batches up to and including `sequence`, which are on disk.
   void releaseUpTo(long sequence) {
-    while (!held.isEmpty() && (held.getFirst().sequence <= sequence || !held.getFirst().disk)) {
+    while (!held.isEmpty()
+        && (held.getFirst().sequence <= sequence || !held.getFirst().needsSync)) {
       held.removeFirst().messages.forEach(send);
     }
   }

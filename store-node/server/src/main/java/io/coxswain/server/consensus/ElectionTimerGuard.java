@@ -16,64 +16,68 @@ final class ElectionTimerGuard {
 
   private static final long NONE = Long.MAX_VALUE;
 
-  private final Runnable read;
+  private final Runnable readPeers;
   private boolean reading;
   private long readingUntilNanos;
 
   /// The current deadline. `setAtNanos` is the time at which it was set.
-  private long setNanos = NONE;
+  private long currentDeadlineNanos = NONE;
 
   private long setAtNanos;
 
   /// The last deadline that was delayed. Each deadline is delayed at most once.
-  private long heldNanos = NONE;
+  private long delayedDeadlineNanos = NONE;
 
-  /// @param read starts reading the peers' sockets; [#wasRead()] reports completion
-  ElectionTimerGuard(Runnable read) {
-    this.read = read;
+  /// @param readPeers starts reading the peers' sockets; [#onPeersRead()] reports completion
+  ElectionTimerGuard(Runnable readPeers) {
+    this.readPeers = readPeers;
   }
 
   /// Sets the next deadline, which the core computed at `atNanos`. If the previous deadline was
   /// already late then, the pause covered both, so the new one can count as late too.
-  void set(long deadlineNanos, long atNanos) {
-    if (deadlineNanos != setNanos) {
-      boolean sleptThrough = setNanos != NONE && atNanos - setNanos >= LATE_NANOS;
-      setNanos = deadlineNanos;
-      if (!sleptThrough) {
+  void setDeadline(long deadlineNanos, long atNanos) {
+    if (deadlineNanos != currentDeadlineNanos) {
+      boolean missedDuringPause =
+          currentDeadlineNanos != NONE && atNanos - currentDeadlineNanos >= LATE_NANOS;
+      currentDeadlineNanos = deadlineNanos;
+      if (!missedDuringPause) {
         setAtNanos = atNanos;
       }
     }
   }
 
   /// Whether the deadline has passed and is not being delayed. Starts a delay if the timer is late.
-  boolean goesOff(long nowNanos) {
-    return setNanos != NONE && nowNanos - setNanos >= 0 && !holds(nowNanos);
+  boolean shouldFire(long nowNanos) {
+    return currentDeadlineNanos != NONE
+        && nowNanos - currentDeadlineNanos >= 0
+        && !delayIfLate(nowNanos);
   }
 
-  private boolean holds(long nowNanos) {
-    long deadlineNanos = setNanos;
+  private boolean delayIfLate(long nowNanos) {
+    long deadlineNanos = currentDeadlineNanos;
     if (reading && nowNanos - readingUntilNanos >= 0) {
       reading = false;
     }
     boolean late = nowNanos - deadlineNanos >= LATE_NANOS && nowNanos - setAtNanos >= LATE_NANOS;
-    if (!reading && late && deadlineNanos != heldNanos) {
-      heldNanos = deadlineNanos;
+    if (!reading && late && deadlineNanos != delayedDeadlineNanos) {
+      delayedDeadlineNanos = deadlineNanos;
       reading = true;
       readingUntilNanos = nowNanos + READING_NANOS_MAX;
-      read.run();
+      readPeers.run();
     }
     return reading;
   }
 
   /// Ends the delay, because the messages in the sockets have been delivered to the lane.
-  void wasRead() {
+  void onPeersRead() {
     reading = false;
   }
 
   /// When to check the timer next. While the sockets are being read, this is the later of the end
   /// of the delay and the deadline, which a received message may have extended.
-  long lookAtNanos() {
-    boolean heldBack = reading && setNanos != NONE && setNanos - readingUntilNanos < 0;
-    return heldBack ? readingUntilNanos : setNanos;
+  long nextCheckNanos() {
+    boolean heldBack =
+        reading && currentDeadlineNanos != NONE && currentDeadlineNanos - readingUntilNanos < 0;
+    return heldBack ? readingUntilNanos : currentDeadlineNanos;
   }
 }

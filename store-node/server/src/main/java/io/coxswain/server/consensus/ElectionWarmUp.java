@@ -36,14 +36,14 @@ public final class ElectionWarmUp {
 
   private ElectionWarmUp() {
     for (long id : VOTERS) {
-      Recovered founded =
+      Recovered initial =
           new Recovered(
               new HardState(1, MemberId.NONE, 1),
               1,
               new ConfState(1, VOTERS, List.of()),
               TimingHistory.of(TIMING),
               new EntryBuffer(1, 1));
-      nodes.put(id, new RaftNode(RaftConfig.of(id), founded, _ -> 0, 0));
+      nodes.put(id, new RaftNode(RaftConfig.of(id), initial, _ -> 0, 0));
     }
   }
 
@@ -52,18 +52,18 @@ public final class ElectionWarmUp {
   /// @return the status of the last leader
   public static RaftStatus run() {
     ElectionWarmUp cluster = new ElectionWarmUp();
-    cluster.play(1, new Input.Campaign());
-    cluster.play(2, new Input.Propose(List.of(new Payload.Command(Bytes.EMPTY))));
-    cluster.play(2, new Input.ReadIndex(1));
-    cluster.play(1, new Input.TransferLeadership(2));
-    cluster.play(1, new Input.PeerGone(2));
-    cluster.play(3, new Input.PeerGone(2));
+    cluster.stepAndDeliver(1, new Input.Campaign());
+    cluster.stepAndDeliver(2, new Input.Propose(List.of(new Payload.Command(Bytes.EMPTY))));
+    cluster.stepAndDeliver(2, new Input.ReadIndex(1));
+    cluster.stepAndDeliver(1, new Input.TransferLeadership(2));
+    cluster.stepAndDeliver(1, new Input.PeerGone(2));
+    cluster.stepAndDeliver(3, new Input.PeerGone(2));
     cluster.step(3, new Input.Campaign());
-    cluster.play(3, new Input.Unreachable(2));
+    cluster.stepAndDeliver(3, new Input.Unreachable(2));
     return cluster.node(3).status();
   }
 
-  private void play(long id, Input input) {
+  private void stepAndDeliver(long id, Input input) {
     step(id, input);
     while (!network.isEmpty()) {
       Message message = network.remove();

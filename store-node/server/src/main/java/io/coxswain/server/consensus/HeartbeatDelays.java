@@ -16,16 +16,16 @@ public final class HeartbeatDelays {
 
   private record Last(long term, long nanos) {}
 
-  public void sent(Message.Heartbeat beat, long nowNanos) {
-    Last last = lastTo.put(beat.to(), new Last(beat.term(), nowNanos));
+  public void recordSent(Message.Heartbeat heartbeat, long nowNanos) {
+    Last last = lastTo.put(heartbeat.to(), new Last(heartbeat.term(), nowNanos));
     if (last != null
-        && last.term == beat.term()
-        && nowNanos - last.nanos > INTERVALS_MAX * beat.timing().heartbeatNanos()) {
+        && last.term == heartbeat.term()
+        && nowNanos - last.nanos > INTERVALS_MAX * heartbeat.timing().heartbeatNanos()) {
       late.increment();
     }
   }
 
-  public long late() {
+  public long lateCount() {
     return late.sum();
   }
 }

@@ -16,27 +16,27 @@ import java.util.function.LongPredicate;
 final class InFlightProposals {
   private record Handed(ConsensusEvent.Propose request, long term) {}
 
-  private final LongPredicate wanted;
-  private final ArrayDeque<Handed> handed = new ArrayDeque<>();
+  private final LongPredicate isWaiting;
+  private final ArrayDeque<Handed> submitted = new ArrayDeque<>();
 
-  /// @param wanted whether a caller still waits for a request ID
-  InFlightProposals(LongPredicate wanted) {
-    this.wanted = wanted;
+  /// @param isWaiting whether a caller still waits for a request ID
+  InFlightProposals(LongPredicate isWaiting) {
+    this.isWaiting = isWaiting;
   }
 
   /// Records requests that the core accepted in `term`.
   void add(List<ConsensusEvent.Propose> requests, long term) {
-    dropAnsweredHead();
-    requests.forEach(request -> handed.add(new Handed(request, term)));
+    dropCompletedHead();
+    requests.forEach(request -> submitted.add(new Handed(request, term)));
   }
 
   /// Removes and returns the pending requests submitted before `term`, in submission order. They
   /// are certainly lost if an entry of `term` has been applied.
-  List<ConsensusEvent.Propose> lostBefore(long term) {
+  List<ConsensusEvent.Propose> removeLostBefore(long term) {
     List<ConsensusEvent.Propose> lost = new ArrayList<>();
-    while (!handed.isEmpty() && handed.element().term < term) {
-      ConsensusEvent.Propose request = handed.remove().request;
-      if (wanted.test(request.requestId())) {
+    while (!submitted.isEmpty() && submitted.element().term < term) {
+      ConsensusEvent.Propose request = submitted.remove().request;
+      if (isWaiting.test(request.requestId())) {
         lost.add(request);
       }
     }
@@ -45,21 +45,21 @@ final class InFlightProposals {
 
   /// Removes and returns all pending requests. Used after installing a snapshot, which may or may
   /// not include them.
-  List<ConsensusEvent.Propose> unknown() {
-    return lostBefore(Long.MAX_VALUE);
+  List<ConsensusEvent.Propose> removeAll() {
+    return removeLostBefore(Long.MAX_VALUE);
   }
 
-  void forgetAnswered() {
-    handed.removeIf(each -> !wanted.test(each.request.requestId()));
+  void removeCompleted() {
+    submitted.removeIf(each -> !isWaiting.test(each.request.requestId()));
   }
 
   int size() {
-    return handed.size();
+    return submitted.size();
   }
 
-  private void dropAnsweredHead() {
-    while (!handed.isEmpty() && !wanted.test(handed.element().request.requestId())) {
-      handed.remove();
+  private void dropCompletedHead() {
+    while (!submitted.isEmpty() && !isWaiting.test(submitted.element().request.requestId())) {
+      submitted.remove();
     }
   }
 }

@@ -34,22 +34,22 @@ final class LeaderTransfers {
   /// Completes the transfers whose target is the new leader.
   void onLeader(long leader) {
     waiting.removeIf(transfer -> {
-      boolean there = transfer.target == leader;
-      if (there) {
+      boolean reached = transfer.target == leader;
+      if (reached) {
         transfer.done.complete(null);
       }
-      return there;
+      return reached;
     });
   }
 
   /// Fails the transfers that began before `oldestNanos`.
   void expire(long oldestNanos) {
     waiting.removeIf(transfer -> {
-      boolean over = transfer.startNanos - oldestNanos < 0;
-      if (over) {
+      boolean expired = transfer.startNanos - oldestNanos < 0;
+      if (expired) {
         transfer.done.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
       }
-      return over;
+      return expired;
     });
   }
 }

@@ -30,7 +30,7 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
     return describe()
         .thenCompose(status ->
             status
-                .furthestVoter(except)
+                .bestTransferee(except)
                 .map(target -> transferTo(target).thenApply(_ -> true))
                 .orElseGet(() -> CompletableFuture.completedFuture(false)));
   }

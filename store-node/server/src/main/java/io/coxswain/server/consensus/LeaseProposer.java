@@ -35,7 +35,7 @@ public final class LeaseProposer implements LeaseAuthority {
   /// learns of it first: the consensus lane notifies it before retrying the round at the next
   /// leader. The lessor may not know yet that the cluster was demoted, so the role is checked here.
   @Override
-  public CompletableFuture<Void> confirmLead() {
+  public CompletableFuture<Void> confirmLeadership() {
     return requests.linearizable().thenRun(() -> role.get().requirePrimary());
   }
 
@@ -49,24 +49,27 @@ public final class LeaseProposer implements LeaseAuthority {
 
   @Override
   public void proposeCheckpoints(long term, List<LeaseCheckpoint> checkpoints) {
-    proposeAsLeader(term, RequestKind.LEASE_CHECKPOINT, inEntries(checkpoints));
+    proposeAsLeader(term, RequestKind.LEASE_CHECKPOINT, toBatchedRequests(checkpoints));
   }
 
   @Override
   public CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> checkpoints) {
     return CompletableFuture.allOf(
-        inEntries(checkpoints)
+        toBatchedRequests(checkpoints)
             .map(entry -> requests.propose(RequestKind.LEASE_CHECKPOINT, entry))
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  private static Stream<LeaseCheckpointRequest> inEntries(List<LeaseCheckpoint> checkpoints) {
+  private static Stream<LeaseCheckpointRequest> toBatchedRequests(
+      List<LeaseCheckpoint> checkpoints) {
     return Lists.partition(checkpoints, CHECKPOINTS_PER_ENTRY).stream()
-        .map(some -> LeaseCheckpointRequest.newBuilder().addAllCheckpoints(some).build());
+        .map(batch -> LeaseCheckpointRequest.newBuilder().addAllCheckpoints(batch).build());
   }
 
-  private void proposeAsLeader(long term, RequestKind kind, Stream<? extends MessageLite> wanted) {
-    List<Payload> payloads = wanted.map(request -> requests.leaderCommand(kind, request)).toList();
+  private void proposeAsLeader(
+      long term, RequestKind kind, Stream<? extends MessageLite> messages) {
+    List<Payload> payloads =
+        messages.map(request -> requests.leaderCommand(kind, request)).toList();
     consensus.offer(new ConsensusEvent.ProposeAsLeader(term, payloads));
   }
 }

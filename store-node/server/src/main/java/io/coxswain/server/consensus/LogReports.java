@@ -17,18 +17,18 @@ public record LogReports(DiskMeter disk, Mailbox<ConsensusEvent> consensus)
   private static final Logger LOG = LoggerFactory.getLogger(LogReports.class);
 
   @Override
-  public boolean persisted(long sequence) {
-    disk.persisted(sequence);
+  public boolean reportPersisted(long sequence) {
+    disk.onPersisted(sequence);
     return consensus.offerUrgent(new ConsensusEvent.Persisted(sequence));
   }
 
   @Override
-  public boolean released(long index) {
+  public boolean reportReleased(long index) {
     return consensus.offer(new ConsensusEvent.Feed(new Input.Compacted(index)));
   }
 
   @Override
-  public boolean read(long from, List<Entry> entries) {
+  public boolean deliverEntries(long from, List<Entry> entries) {
     LOG.atDebug().addKeyValue("index", from).log("read entries back from the WAL");
     return consensus.offer(new ConsensusEvent.Feed(new Input.EntriesRead(from, entries)));
   }

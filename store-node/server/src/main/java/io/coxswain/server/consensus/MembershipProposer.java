@@ -45,14 +45,14 @@ public final class MembershipProposer implements Membership {
 
   /// Asks the leader to check and propose a change on this member's behalf.
   public interface ToLeader {
-    /// @param refused called if the leader did not propose the change; not called on success or on
+    /// @param onRefused called if the leader did not propose the change; not called on success or on
     ///     a timeout
-    void ask(
+    void forward(
         long leader,
         Change change,
         OptionalLong expectedIndex,
         long requestId,
-        Consumer<RuntimeException> refused);
+        Consumer<RuntimeException> onRefused);
   }
 
   public MembershipProposer(
@@ -91,7 +91,7 @@ public final class MembershipProposer implements Membership {
     if (change instanceof Change.Remove(long id) && id == memberId) {
       askedToRemoveItself = true;
     }
-    Optional<Member> before = subjectOf(change, current());
+    Optional<Member> before = findAffectedMember(change, current());
     long requestId = ids.next();
     Optional<CompletableFuture<Snapshot>> waiting =
         pending.changes().register(requestId, 0, clock.nanoTime());
@@ -109,29 +109,31 @@ public final class MembershipProposer implements Membership {
     } else {
       world
           .toLeader()
-          .ask(
+          .forward(
               view.leader(),
               change,
               expectedIndex,
               requestId,
               failure -> pending.changes().fail(requestId, failure));
     }
-    return waiting.get().thenApply(after -> new Result(subject(change, before, after), after));
+    return waiting
+        .get()
+        .thenApply(after -> new Result(affectedMember(change, before, after), after));
   }
 
   /// Checks and proposes a change on behalf of `proposer`. This member should be the leader.
   ///
-  /// @param told receives the verdict on the consensus lane, or at once if its mailbox is full
+  /// @param onVerdict receives the verdict on the consensus lane, or at once if its mailbox is full
   void propose(
       Change change,
       OptionalLong expectedIndex,
       ReconfigCheck.Proposer proposer,
-      Consumer<ReconfigCheck.Verdict> told) {
-    Consumer<ReconfigCheck.Verdict> judged =
+      Consumer<ReconfigCheck.Verdict> onVerdict) {
+    Consumer<ReconfigCheck.Verdict> callback =
         change instanceof Change.Promote(long learner)
-            ? told.andThen(verdict -> promotions.judged(learner, verdict))
-            : told;
-    boolean taken =
+            ? onVerdict.andThen(verdict -> promotions.recordVerdict(learner, verdict))
+            : onVerdict;
+    boolean queued =
         consensus.offer(
             new ConsensusEvent.ProposeChange(
                 status ->
@@ -140,10 +142,10 @@ public final class MembershipProposer implements Membership {
                             world.members().get(),
                             world.longConnected().get(),
                             world.strict())
-                        .judge(change, expectedIndex, proposer),
-                judged));
-    if (!taken) {
-      judged.accept(new ReconfigCheck.Verdict.Denied(WireError.TOO_MANY_REQUESTS));
+                        .check(change, expectedIndex, proposer),
+                callback));
+    if (!queued) {
+      callback.accept(new ReconfigCheck.Verdict.Denied(WireError.TOO_MANY_REQUESTS));
     }
   }
 
@@ -153,12 +155,12 @@ public final class MembershipProposer implements Membership {
       long requestId,
       Change change,
       OptionalLong expectedIndex,
-      Consumer<ReconfigCheck.Verdict> judged) {
+      Consumer<ReconfigCheck.Verdict> onVerdict) {
     propose(
         change,
         expectedIndex,
         new ReconfigCheck.Proposer(member, requestId, clock.wallMillis() / 1000),
-        judged);
+        onVerdict);
   }
 
   private static Optional<RuntimeException> failure(ReconfigCheck.Verdict verdict) {
@@ -169,13 +171,13 @@ public final class MembershipProposer implements Membership {
     };
   }
 
-  private static Member subject(Change change, Optional<Member> before, Snapshot after) {
-    return subjectOf(change, after)
+  private static Member affectedMember(Change change, Optional<Member> before, Snapshot after) {
+    return findAffectedMember(change, after)
         .or(() -> before)
         .orElseThrow(() -> new RequestFailed(WireError.UNHEALTHY));
   }
 
-  private static Optional<Member> subjectOf(Change change, Snapshot list) {
+  private static Optional<Member> findAffectedMember(Change change, Snapshot list) {
     return switch (change) {
       case Change.Add(var peerUrls, boolean _) ->
           list.members().stream().filter(member -> member.peerUrls().equals(peerUrls)).findFirst();

@@ -21,7 +21,7 @@ public record PendingCalls(
   private static final int CHANGES_MAX = 64;
 
   /// @param bytesMax the limit on the total size of pending requests
-  public static PendingCalls within(long memberId, long bytesMax) {
+  public static PendingCalls withLimit(long memberId, long bytesMax) {
     return new PendingCalls(
         memberId,
         new PendingRequests<>(COUNT_MAX, bytesMax),
@@ -34,19 +34,19 @@ public record PendingCalls(
   }
 
   @Override
-  public void takesLong(long proposer, long requestId) {
+  public void markLongRunning(long proposer, long requestId) {
     if (proposer == memberId) {
-      requests.keep(requestId);
+      requests.disableExpiry(requestId);
     }
   }
 
   /// Completes the call that waits for this outcome, if there is one.
-  public void answer(Outcome outcome) {
+  public void complete(Outcome outcome) {
     switch (outcome) {
       case Outcome.Silent() -> {}
-      case Outcome.Answered(long proposer, long requestId, var answer) -> {
+      case Outcome.Answered(long proposer, long requestId, var response) -> {
         if (proposer == memberId) {
-          requests.complete(requestId, answer);
+          requests.complete(requestId, response);
         }
       }
       case Outcome.Refused(long proposer, long requestId, var error) -> {

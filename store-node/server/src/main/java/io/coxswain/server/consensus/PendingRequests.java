@@ -46,8 +46,8 @@ public final class PendingRequests<T> {
   }
 
   /// Completes the call if it is still pending.
-  void complete(long id, T answer) {
-    take(id).ifPresent(waiting -> waiting.future.complete(answer));
+  void complete(long id, T result) {
+    remove(id).ifPresent(waiting -> waiting.future.complete(result));
   }
 
   /// Fails the call if it is still pending.
@@ -57,7 +57,7 @@ public final class PendingRequests<T> {
 
   /// Fails the call if it is still pending.
   void fail(long id, RuntimeException failure) {
-    take(id)
+    remove(id)
         .ifPresent(waiting -> {
           failures.incrementAndGet();
           waiting.future.completeExceptionally(failure);
@@ -66,19 +66,19 @@ public final class PendingRequests<T> {
 
   /// Exempts a call from expiry. Its request is being applied, so a timeout would report a known
   /// outcome as unknown.
-  void keep(long id) {
-    byId.computeIfPresent(id, (_, waiting) -> waiting.kept());
+  void disableExpiry(long id) {
+    byId.computeIfPresent(id, (_, waiting) -> waiting.withoutExpiry());
   }
 
-  /// Fails every call that began at or before `startedNanos`, except those passed to [#keep].
+  /// Fails every call that began at or before `cutoffNanos`, except those passed to [#disableExpiry].
   ///
   /// @param reason chooses the error from the call's start time
-  void expire(long startedNanos, Function<Long, WireError> reason) {
+  void expire(long cutoffNanos, Function<Long, WireError> reason) {
     Iterator<Map.Entry<Long, Waiting<T>>> entries = byId.entrySet().iterator();
     while (entries.hasNext()) {
       Map.Entry<Long, Waiting<T>> entry = entries.next();
       long began = entry.getValue().startNanos;
-      if (entry.getValue().expires && began - startedNanos <= 0) {
+      if (entry.getValue().expires && began - cutoffNanos <= 0) {
         fail(entry.getKey(), reason.apply(began));
       }
     }
@@ -110,7 +110,7 @@ public final class PendingRequests<T> {
     return byId.size();
   }
 
-  private Optional<Waiting<T>> take(long id) {
+  private Optional<Waiting<T>> remove(long id) {
     Optional<Waiting<T>> waiting = Optional.ofNullable(byId.remove(id));
     waiting.ifPresent(taken -> release(taken.sizeBytes));
     return waiting;
@@ -123,7 +123,7 @@ public final class PendingRequests<T> {
 
   private record Waiting<T>(
       CompletableFuture<T> future, int sizeBytes, long startNanos, boolean expires) {
-    Waiting<T> kept() {
+    Waiting<T> withoutExpiry() {
       return new Waiting<>(future, sizeBytes, startNanos, false);
     }
   }

@@ -21,7 +21,7 @@ public final class PromotionCounts {
     this.members = members;
   }
 
-  public void judged(long memberId, ReconfigCheck.Verdict verdict) {
+  public void recordVerdict(long memberId, ReconfigCheck.Verdict verdict) {
     switch (verdict) {
       case ReconfigCheck.Verdict.Allowed _ -> proposed.add(memberId);
       case ReconfigCheck.Verdict.Denied(var error) -> refusals.merge(error.text(), 1L, Long::sum);

@@ -21,16 +21,16 @@ final class ProposalQueue {
   private static final int BATCH_COUNT_MAX = 1024;
 
   private final ArrayDeque<ConsensusEvent.Propose> waiting = new ArrayDeque<>();
-  private final LongPredicate wanted;
+  private final LongPredicate isWaiting;
   private final LongConsumer withdrawn;
-  private boolean held;
+  private boolean paused;
 
-  /// @param wanted whether a caller still waits for a request ID
+  /// @param isWaiting whether a caller still waits for a request ID
   /// @param withdrawn receives the ID of each request that is dropped because its client was
   ///     redirected
-  ProposalQueue(LongPredicate wanted, LongConsumer withdrawn) {
+  ProposalQueue(LongPredicate isWaiting, LongConsumer withdrawn) {
     this.withdrawn = withdrawn;
-    this.wanted = wanted;
+    this.isWaiting = isWaiting;
   }
 
   void add(ConsensusEvent.Propose request) {
@@ -50,8 +50,8 @@ final class ProposalQueue {
   }
 
   /// Resumes batching after a temporary refusal.
-  void release() {
-    held = false;
+  void resume() {
+    paused = false;
   }
 
   /// The next batch for the core, or an empty list. The core requires a timing change to be in a
@@ -59,9 +59,9 @@ final class ProposalQueue {
   List<ConsensusEvent.Propose> nextBatch() {
     List<ConsensusEvent.Propose> batch = new ArrayList<>();
     long bytes = 0;
-    while (!held && !waiting.isEmpty() && batch.size() < BATCH_COUNT_MAX) {
+    while (!paused && !waiting.isEmpty() && batch.size() < BATCH_COUNT_MAX) {
       ConsensusEvent.Propose next = waiting.getFirst();
-      if (!wanted.test(next.requestId())) {
+      if (!isWaiting.test(next.requestId())) {
         waiting.removeFirst();
         continue;
       }
@@ -70,7 +70,7 @@ final class ProposalQueue {
       if (!batch.isEmpty() && (alone || bytes > BATCH_BYTES_MAX)) {
         break;
       }
-      if (!next.claim().take()) {
+      if (!next.claim().tryTake()) {
         withdrawn.accept(waiting.removeFirst().requestId());
         continue;
       }
@@ -85,20 +85,20 @@ final class ProposalQueue {
   /// Requeues a batch that the core refused, or fails it if the reason is not temporary.
   ///
   /// @param refused receives each request that will never be appended, with the reason
-  void refused(
+  void onRefused(
       List<ConsensusEvent.Propose> batch,
       ProposalResult.Reason reason,
       BiConsumer<ConsensusEvent.Propose, ProposalResult.Reason> refused) {
-    if (passes(reason)) {
+    if (isRetryable(reason)) {
       batch.forEach(request -> request.claim().release());
       addFirst(batch);
-      held = true;
+      paused = true;
     } else {
       batch.forEach(request -> refused.accept(request, reason));
     }
   }
 
-  private static boolean passes(ProposalResult.Reason reason) {
+  private static boolean isRetryable(ProposalResult.Reason reason) {
     return switch (reason) {
       case NO_LEADER, TRANSFERRING, FULL, NOT_READY -> true;
       case PENDING_CONF_CHANGE,

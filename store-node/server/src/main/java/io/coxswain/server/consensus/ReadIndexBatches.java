@@ -23,8 +23,8 @@ public final class ReadIndexBatches {
 
   private final LongSupplier freshId;
 
-  private final Map<Long, Round> asked = new HashMap<>();
-  private List<ConsensusEvent.Read> arriving = new ArrayList<>();
+  private final Map<Long, Round> inFlight = new HashMap<>();
+  private List<ConsensusEvent.Read> queued = new ArrayList<>();
   private int waiting;
   private final AtomicLong failed = new AtomicLong();
   private final LongAdder slow = new LongAdder();
@@ -39,24 +39,24 @@ public final class ReadIndexBatches {
       return;
     }
     waiting++;
-    arriving.add(read);
+    queued.add(read);
   }
 
   /// Starts a round for the queued reads. Returns its request ID, or empty if no read is queued.
-  public OptionalLong close(long nowNanos) {
-    if (arriving.isEmpty()) {
+  public OptionalLong startRound(long nowNanos) {
+    if (queued.isEmpty()) {
       return OptionalLong.empty();
     }
     long id = freshId.getAsLong();
-    asked.put(id, new Round(arriving, nowNanos));
-    arriving = new ArrayList<>();
+    inFlight.put(id, new Round(queued, nowNanos));
+    queued = new ArrayList<>();
     return OptionalLong.of(id);
   }
 
   /// Removes a confirmed round and returns its reads. Returns none if the round was already retried
   /// with another ID.
-  List<ConsensusEvent.Read> answered(long id) {
-    Round round = asked.remove(id);
+  List<ConsensusEvent.Read> completeRound(long id) {
+    Round round = inFlight.remove(id);
     if (round == null) {
       return List.of();
     }
@@ -65,36 +65,36 @@ public final class ReadIndexBatches {
   }
 
   /// Moves the reads of a round that the core dropped to the next round.
-  void dropped(long id) {
-    Round round = asked.remove(id);
+  void retryRound(long id) {
+    Round round = inFlight.remove(id);
     if (round != null) {
-      arriving.addAll(round.readers);
+      queued.addAll(round.readers);
     }
   }
 
   /// Counts the rounds that have waited for `slowNanos`, each only once. Their reads keep waiting.
   public void countSlow(long nowNanos, long slowNanos) {
-    for (Round round : asked.values()) {
-      if (!round.counted && nowNanos - round.askedNanos >= slowNanos) {
+    for (Round round : inFlight.values()) {
+      if (!round.counted && nowNanos - round.startNanos >= slowNanos) {
         round.counted = true;
         slow.increment();
       }
     }
   }
 
-  /// Fails the reads that match `chosen`.
-  void fail(Predicate<ConsensusEvent.Read> chosen, WireError error) {
-    asked.values().forEach(round -> fail(round.readers, chosen, error));
-    fail(arriving, chosen, error);
+  /// Fails the reads that match `filter`.
+  void fail(Predicate<ConsensusEvent.Read> filter, WireError error) {
+    inFlight.values().forEach(round -> fail(round.readers, filter, error));
+    fail(queued, filter, error);
   }
 
   /// Reads that failed, since the start. Any thread.
-  long failed() {
+  long failedReads() {
     return failed.get();
   }
 
   /// Rounds that had no response in the usual time, since the start. Any thread.
-  public long slow() {
+  public long slowRounds() {
     return slow.sum();
   }
 
@@ -103,11 +103,11 @@ public final class ReadIndexBatches {
   }
 
   private void fail(
-      List<ConsensusEvent.Read> readers, Predicate<ConsensusEvent.Read> chosen, WireError error) {
+      List<ConsensusEvent.Read> readers, Predicate<ConsensusEvent.Read> filter, WireError error) {
     Iterator<ConsensusEvent.Read> each = readers.iterator();
     while (each.hasNext()) {
       ConsensusEvent.Read read = each.next();
-      if (chosen.test(read)) {
+      if (filter.test(read)) {
         each.remove();
         waiting--;
         failed.incrementAndGet();
@@ -118,12 +118,12 @@ public final class ReadIndexBatches {
 
   private static final class Round {
     private final List<ConsensusEvent.Read> readers;
-    private final long askedNanos;
+    private final long startNanos;
     private boolean counted;
 
-    Round(List<ConsensusEvent.Read> readers, long askedNanos) {
+    Round(List<ConsensusEvent.Read> readers, long startNanos) {
       this.readers = readers;
-      this.askedNanos = askedNanos;
+      this.startNanos = startNanos;
     }
   }
 }

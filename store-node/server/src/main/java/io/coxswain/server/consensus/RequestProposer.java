@@ -71,8 +71,8 @@ public final class RequestProposer implements Proposals, Reads {
     if (closed) {
       return failed(WireError.STOPPED);
     }
-    Backlog now = backlog.get();
-    if (now.committed - now.applied > UNAPPLIED_MAX) {
+    Backlog current = backlog.get();
+    if (current.committed - current.applied > UNAPPLIED_MAX) {
       return failed(WireError.TOO_MANY_REQUESTS);
     }
     long id = ids.next();
@@ -92,7 +92,7 @@ public final class RequestProposer implements Proposals, Reads {
         && kind != RequestKind.COORDINATION) {
       return failed(WireError.REQUEST_TOO_LARGE);
     }
-    return hand(id, new Payload.Command(bytes), claim);
+    return submit(id, new Payload.Command(bytes), claim);
   }
 
   /// Encodes one of the leader's own requests, for which no caller waits.
@@ -104,11 +104,11 @@ public final class RequestProposer implements Proposals, Reads {
   }
 
   /// Proposes a payload that the caller has encoded with an ID from [RequestIds].
-  CompletableFuture<Applied> hand(long id, Payload payload) {
-    return hand(id, payload, new WriteClaim());
+  CompletableFuture<Applied> submit(long id, Payload payload) {
+    return submit(id, payload, new WriteClaim());
   }
 
-  private CompletableFuture<Applied> hand(long id, Payload payload, WriteClaim claim) {
+  private CompletableFuture<Applied> submit(long id, Payload payload, WriteClaim claim) {
     Optional<CompletableFuture<Applied>> waiting =
         pending.requests().register(id, payload.sizeBytes(), clock.nanoTime());
     if (waiting.isEmpty()) {
@@ -122,12 +122,12 @@ public final class RequestProposer implements Proposals, Reads {
 
   /// Proposes a heartbeat interval and election timeout for the cluster. Completes with the values
   /// in effect once this member has applied the entry.
-  public CompletableFuture<SetTimingResponse> retime(Timing next) {
+  public CompletableFuture<SetTimingResponse> proposeTiming(Timing next) {
     if (closed) {
       return failed(WireError.STOPPED);
     }
     long id = ids.next();
-    return hand(id, new Payload.Retiming(next, RequestEncoder.origin(id, memberId)))
+    return submit(id, new Payload.Retiming(next, RequestEncoder.encodeOrigin(id, memberId)))
         .thenApply(applied -> (SetTimingResponse) applied.response());
   }
 
@@ -139,7 +139,7 @@ public final class RequestProposer implements Proposals, Reads {
             .setLevel(supported.number())
             .setIncarnation(incarnation)
             .build();
-    return hand(
+    return submit(
         id,
         new Payload.Command(
             RequestEncoder.encode(

@@ -19,12 +19,12 @@ public record StateReports(Mailbox<ConsensusEvent> consensus) implements RaftPro
   }
 
   @Override
-  public void installed(SnapshotMeta meta) {
-    LaneStuck.require(feed(new Input.SnapshotInstalled(meta)), "consensus");
+  public void snapshotInstalled(SnapshotMeta meta) {
+    LaneStuck.requireAccepted(feed(new Input.SnapshotInstalled(meta)), "consensus");
   }
 
   @Override
-  public void sent(long member, boolean complete) {
+  public void snapshotSent(long member, boolean complete) {
     feed(new Input.SnapshotSent(member, complete));
   }
 

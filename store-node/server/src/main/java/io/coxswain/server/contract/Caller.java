@@ -6,7 +6,7 @@ package io.coxswain.server.contract;
 /// @param authRevision the auth revision at which the caller was authenticated; 0 if anonymous
 public record Caller(String user, long authRevision) {
   /// An unauthenticated client.
-  public static final Caller NOBODY = new Caller("", 0);
+  public static final Caller ANONYMOUS = new Caller("", 0);
 
   /// The caller of a member's internal requests, such as revoking expired leases. It has all
   /// permissions.
@@ -16,7 +16,7 @@ public record Caller(String user, long authRevision) {
     return authRevision == MEMBER.authRevision;
   }
 
-  public boolean isKnown() {
-    return authRevision != NOBODY.authRevision;
+  public boolean isAuthenticated() {
+    return authRevision != ANONYMOUS.authRevision;
   }
 }

@@ -8,10 +8,10 @@ public final class Causes {
   private Causes() {}
 
   /// Removes any `CompletionException` and `ExecutionException` wrappers from a failure.
-  public static Throwable of(Throwable failure) {
+  public static Throwable unwrap(Throwable failure) {
     boolean wrapped =
         failure instanceof CompletionException || failure instanceof ExecutionException;
     Throwable cause = failure.getCause();
-    return wrapped && cause != null ? of(cause) : failure;
+    return wrapped && cause != null ? unwrap(cause) : failure;
   }
 }

@@ -27,7 +27,7 @@ public enum ClusterRole {
   /// @throws RequestFailed `NOT_CAPABLE`, with advice, in any other role
   public void requirePrimary() {
     if (!isPrimary()) {
-      throw RequestFailed.advising(WireError.NOT_CAPABLE, advice);
+      throw RequestFailed.withAdvice(WireError.NOT_CAPABLE, advice);
     }
   }
 }

@@ -24,7 +24,7 @@ public interface Exports {
     boolean isReady();
 
     /// Whether the client has received the whole stream or has cancelled it.
-    boolean isGone();
+    boolean isClosed();
 
     void send(R message);
 
@@ -32,6 +32,6 @@ public interface Exports {
     void end(Status status);
 
     /// Aborts the stream of a client that has stopped reading, and discards its buffered messages.
-    void cutOff();
+    void abort();
   }
 }

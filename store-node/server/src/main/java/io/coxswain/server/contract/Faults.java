@@ -27,11 +27,11 @@ public final class Faults {
   /// Returns the status for a failed call. An unexpected exception is a bug: it is logged and, as
   /// in etcd, returned as UNKNOWN with its message.
   public static Status toStatus(Throwable failure) {
-    return printable(statusOf(Causes.of(failure)));
+    return sanitize(statusOf(Causes.unwrap(failure)));
   }
 
   /// The status with its description as one bounded line, because a description may quote the request.
-  public static Status printable(Status status) {
+  public static Status sanitize(Status status) {
     String text = status.getDescription();
     return text == null
         ? status
@@ -40,25 +40,25 @@ public final class Faults {
 
   private static Status statusOf(Throwable cause) {
     return switch (cause) {
-      case RequestFailed answered -> answered.status();
+      case RequestFailed rejected -> rejected.status();
       case RevisionCompacted _ -> WireError.COMPACTED.status();
       case RevisionInFuture _ -> WireError.FUTURE_REV.status();
       case StateReplaced replaced -> Status.UNAVAILABLE.withDescription(replaced.getMessage());
       case StatusRuntimeException status -> status.getStatus();
-      case TooManyWatchCommands asked ->
-          Status.RESOURCE_EXHAUSTED.withDescription(asked.getMessage());
+      case TooManyWatchCommands overloaded ->
+          Status.RESOURCE_EXHAUSTED.withDescription(overloaded.getMessage());
       case CancellationException _ -> WireError.CANCELED.status();
-      case UncheckedIOException failed when StateStore.Damaged.in(failed).isPresent() ->
+      case UncheckedIOException failed when StateStore.Damaged.findIn(failed).isPresent() ->
           Status.DATA_LOSS.withDescription(DAMAGED);
       default -> {
-        logUnforeseen(cause);
+        logUnexpected(cause);
         yield Status.UNKNOWN.withDescription(String.valueOf(cause.getMessage()));
       }
     };
   }
 
   /// Logs an unexpected exception with its stack trace. Call it directly if no status can be sent.
-  public static void logUnforeseen(Throwable cause) {
+  public static void logUnexpected(Throwable cause) {
     LOG.error("a client request failed unexpectedly; this is a bug in the store", cause);
   }
 }

@@ -21,10 +21,10 @@ public final class LeaderFeed {
   }
 
   /// Notifies the listeners if the leader or the term has changed. Called by the consensus lane.
-  public void publish(Lead lead) {
-    if (!lead.equals(latest)) {
-      latest = lead;
-      listeners.forEach(listener -> listener.accept(lead));
+  public void publish(Lead leader) {
+    if (!leader.equals(latest)) {
+      latest = leader;
+      listeners.forEach(listener -> listener.accept(leader));
     }
   }
 

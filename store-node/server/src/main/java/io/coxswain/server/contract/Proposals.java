@@ -23,7 +23,7 @@ public interface Proposals {
   /// `CANCELED`.
   default CompletableFuture<Applied> propose(
       Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
-    return claim.take()
+    return claim.tryTake()
         ? propose(caller, kind, request)
         : CompletableFuture.failedFuture(new RequestFailed(WireError.CANCELED));
   }

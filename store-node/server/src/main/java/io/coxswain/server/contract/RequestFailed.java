@@ -24,15 +24,15 @@ public final class RequestFailed extends RuntimeException {
   }
 
   /// Throws `error` if the condition is true.
-  public static void refuseIf(boolean wrong, WireError error) {
-    if (wrong) {
+  public static void rejectIf(boolean condition, WireError error) {
+    if (condition) {
       throw new RequestFailed(error);
     }
   }
 
   /// Creates a rejection that etcd has no error for, from the closest etcd error followed by advice
   /// to the client.
-  public static RequestFailed advising(WireError closest, String advice) {
+  public static RequestFailed withAdvice(WireError closest, String advice) {
     return new RequestFailed(closest, closest.text() + ": " + advice);
   }
 

@@ -13,14 +13,14 @@ public final class WriteClaim {
 
   /// Claims the write for proposal, which prevents its withdrawal. Returns false if it has already
   /// been withdrawn.
-  public synchronized boolean take() {
+  public synchronized boolean tryTake() {
     if (state == State.FREE) {
       state = State.TAKEN;
     }
     return state == State.TAKEN;
   }
 
-  /// Undoes [#take()]. Call it only if Raft has neither appended nor forwarded the write.
+  /// Undoes [#tryTake()]. Call it only if Raft has neither appended nor forwarded the write.
   public synchronized void release() {
     if (state == State.TAKEN) {
       state = State.FREE;
@@ -28,7 +28,7 @@ public final class WriteClaim {
   }
 
   /// Withdraws the write, so that it is never proposed. Returns false if it is already claimed.
-  public synchronized boolean withdraw() {
+  public synchronized boolean tryWithdraw() {
     if (state == State.FREE) {
       state = State.WITHDRAWN;
     }

@@ -32,7 +32,7 @@ public final class Discovery {
     this.registry = registry;
     this.self =
         new Registry.Entry(
-            Long.toHexString(MemberIds.ofGenesisMember(urls, config.bootstrap().token())),
+            Long.toHexString(MemberIds.ofInitialMember(urls, config.bootstrap().token())),
             urls.stream().map(url -> config.name() + "=" + url).sorted().collect(joining(",")));
   }
 

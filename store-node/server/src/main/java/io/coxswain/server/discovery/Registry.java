@@ -43,7 +43,7 @@ final class Registry implements AutoCloseable {
     Map<String, String> entries = new HashMap<>();
     if (!settings.caFile().isEmpty()) {
       entries.put(
-          ClientCredentials.AUTHORITY,
+          ClientCredentials.CA_CERTIFICATE,
           read(files, "--discovery-cacert", settings.caFile(), Pem::certificates));
     }
     if (!settings.certFile().isEmpty()) {

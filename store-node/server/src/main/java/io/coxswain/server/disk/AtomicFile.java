@@ -48,7 +48,7 @@ public record AtomicFile(Disk disk, String directory, String name) {
   }
 
   /// Like [#read()], for ASCII content.
-  public String text() throws IOException {
+  public String readText() throws IOException {
     return new String(read(), StandardCharsets.US_ASCII);
   }
 
@@ -59,14 +59,14 @@ public record AtomicFile(Disk disk, String directory, String name) {
 
   /// Replaces the content atomically and durably. The directory must exist.
   public void replace(byte[] bytes) throws IOException {
-    String unfinished = path() + ".tmp";
-    disk.delete(unfinished);
-    try (Disk.File out = disk.create(unfinished)) {
+    String temporary = path() + ".tmp";
+    disk.delete(temporary);
+    try (Disk.File out = disk.create(temporary)) {
       out.write(0, ByteBuffer.wrap(bytes));
       out.write(bytes.length, ByteBuffer.wrap(checksum(bytes)));
       out.sync();
     }
-    disk.rename(unfinished, path());
+    disk.rename(temporary, path());
     disk.syncDirectory(directory);
   }
 

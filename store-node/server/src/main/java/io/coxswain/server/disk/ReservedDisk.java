@@ -22,12 +22,12 @@ public final class ReservedDisk extends ForwardingDisk {
 
   private final Randomness randomness;
   private final boolean enabled;
-  private volatile long wantedBytes;
+  private volatile long targetBytes;
 
   /// @param disk the underlying disk
-  /// @param wantedBytes the target size of the reserve; 0 for none
-  public ReservedDisk(Disk disk, long wantedBytes, Randomness randomness) {
-    this(disk, wantedBytes, randomness, true);
+  /// @param targetBytes the target size of the reserve; 0 for none
+  public ReservedDisk(Disk disk, long targetBytes, Randomness randomness) {
+    this(disk, targetBytes, randomness, true);
   }
 
   /// Returns a disk that never reserves space.
@@ -35,20 +35,20 @@ public final class ReservedDisk extends ForwardingDisk {
     return new ReservedDisk(disk, 0, randomness, false);
   }
 
-  private ReservedDisk(Disk disk, long wantedBytes, Randomness randomness, boolean enabled) {
+  private ReservedDisk(Disk disk, long targetBytes, Randomness randomness, boolean enabled) {
     super(disk);
     this.enabled = enabled;
-    this.wantedBytes = wantedBytes;
+    this.targetBytes = targetBytes;
     this.randomness = randomness;
   }
 
   /// Sets the target size of the reserve, after the disk has grown. The reserve file never shrinks.
-  public void want(long bytes) {
-    wantedBytes = enabled ? bytes : 0;
+  public void setTargetBytes(long bytes) {
+    targetBytes = enabled ? bytes : 0;
   }
 
   /// Returns the current size of the reserve file.
-  synchronized long heldBytes() throws IOException {
+  synchronized long reservedBytes() throws IOException {
     if (!disk.exists(DataLayout.RESERVE)) {
       return 0;
     }
@@ -59,13 +59,13 @@ public final class ReservedDisk extends ForwardingDisk {
 
   /// Returns how far the reserve is below its target size.
   public long missingBytes() throws IOException {
-    return Math.max(0, wantedBytes - heldBytes());
+    return Math.max(0, targetBytes - reservedBytes());
   }
 
   /// Whether the free space covers a write that bypasses this class, plus the reserve's target
   /// size.
-  public boolean hasRoomFor(long bytes) throws IOException {
-    return freeBytes() >= bytes + wantedBytes;
+  public boolean hasSpaceFor(long bytes) throws IOException {
+    return freeBytes() >= bytes + targetBytes;
   }
 
   /// Grows the reserve by one step if it is below its target. There is no fsync, so a power loss
@@ -78,40 +78,40 @@ public final class ReservedDisk extends ForwardingDisk {
           disk.exists(DataLayout.RESERVE)
               ? disk.open(DataLayout.RESERVE)
               : disk.create(DataLayout.RESERVE)) {
-        file.write(file.size(), filling((int) Math.min(STEP_BYTES_MAX, missing)));
+        file.write(file.size(), randomBytes((int) Math.min(STEP_BYTES_MAX, missing)));
       }
     }
   }
 
   /// Returns random bytes, so that the file system cannot compress the reserve.
-  private ByteBuffer filling(int bytes) {
-    ByteBuffer filling = ByteBuffer.allocate(bytes);
-    while (filling.remaining() >= Long.BYTES) {
-      filling.putLong(randomness.nextLong());
+  private ByteBuffer randomBytes(int bytes) {
+    ByteBuffer buffer = ByteBuffer.allocate(bytes);
+    while (buffer.remaining() >= Long.BYTES) {
+      buffer.putLong(randomness.nextLong());
     }
-    return filling.rewind();
+    return buffer.rewind();
   }
 
   /// Releases the reserve if the disk is nearly full, because some startup writes bypass this
   /// class.
-  public void makeRoomToStart() throws IOException {
-    if (freeBytes() < heldBytes()) {
-      letGo();
+  public void releaseIfNearlyFull() throws IOException {
+    if (freeBytes() < reservedBytes()) {
+      releaseReserve();
     }
   }
 
   /// Deletes the reserve file.
   ///
   /// @return whether any space was reserved
-  synchronized boolean letGo() throws IOException {
-    long held = heldBytes();
-    if (held > 0) {
+  synchronized boolean releaseReserve() throws IOException {
+    long reserved = reservedBytes();
+    if (reserved > 0) {
       disk.delete(DataLayout.RESERVE);
       LOG.atWarn()
-          .addKeyValue("bytes", held)
+          .addKeyValue("bytes", reserved)
           .log("the disk is full; using the space reserved for the WAL");
     }
-    return held > 0;
+    return reserved > 0;
   }
 
   @Override
@@ -130,7 +130,7 @@ public final class ReservedDisk extends ForwardingDisk {
       try {
         file.write(position, bytes);
       } catch (NoSpace full) {
-        if (!letGo()) {
+        if (!releaseReserve()) {
           throw full;
         }
         file.write(position + bytes.position() - start, bytes);

@@ -25,63 +25,63 @@ public final class SplitDisk implements Disk {
 
   @Override
   public File open(String path) throws IOException {
-    return diskOf(path).open(nameOf(path));
+    return diskOf(path).open(pathOnDisk(path));
   }
 
   @Override
   public File create(String path) throws IOException {
-    return diskOf(path).create(nameOf(path));
+    return diskOf(path).create(pathOnDisk(path));
   }
 
   @Override
   public List<String> list(String directory) throws IOException {
-    List<String> names = diskOf(directory).list(nameOf(directory));
+    List<String> names = diskOf(directory).list(pathOnDisk(directory));
     return directory.equals(DataLayout.MEMBER)
-        ? Stream.concat(names.stream(), namesApart().stream()).sorted().toList()
+        ? Stream.concat(names.stream(), namesOnWalDisk().stream()).sorted().toList()
         : names;
   }
 
   @Override
   public boolean exists(String path) throws IOException {
-    return diskOf(path).exists(nameOf(path));
+    return diskOf(path).exists(pathOnDisk(path));
   }
 
   @Override
   public void createDirectories(String directory) throws IOException {
-    if (isApart(directory)) {
+    if (isOnWalDisk(directory)) {
       data.createDirectories(DataLayout.MEMBER);
       data.syncDirectory("");
     }
-    diskOf(directory).createDirectories(nameOf(directory));
+    diskOf(directory).createDirectories(pathOnDisk(directory));
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
-    if (isApart(from) != isApart(to) || from.equals(DataLayout.MEMBER)) {
+    if (isOnWalDisk(from) != isOnWalDisk(to) || from.equals(DataLayout.MEMBER)) {
       throw new IOException("%s cannot be renamed to %s across two disks".formatted(from, to));
     }
-    diskOf(from).rename(nameOf(from), nameOf(to));
+    diskOf(from).rename(pathOnDisk(from), pathOnDisk(to));
   }
 
   @Override
   public void delete(String path) throws IOException {
     if (path.equals(DataLayout.MEMBER)) {
-      for (String name : namesApart()) {
+      for (String name : namesOnWalDisk()) {
         log.delete(name);
       }
       log.syncDirectory("");
     }
-    diskOf(path).delete(nameOf(path));
+    diskOf(path).delete(pathOnDisk(path));
   }
 
   @Override
   public void purge(String directory, String name) throws IOException {
-    diskOf(directory).purge(nameOf(directory), name);
+    diskOf(directory).purge(pathOnDisk(directory), name);
   }
 
   @Override
   public void syncDirectory(String directory) throws IOException {
-    diskOf(directory).syncDirectory(nameOf(directory));
+    diskOf(directory).syncDirectory(pathOnDisk(directory));
     if (directory.equals(DataLayout.MEMBER)) {
       log.syncDirectory("");
     }
@@ -90,15 +90,15 @@ public final class SplitDisk implements Disk {
   @Override
   public List<Attachment> attachments(String path) throws IOException {
     List<Attachment> all = new ArrayList<>();
-    if (isApart(path)) {
-      for (Attachment found : log.attachments(nameOf(path))) {
+    if (isOnWalDisk(path)) {
+      for (Attachment found : log.attachments(pathOnDisk(path))) {
         all.add(new Attachment(BELOW_MEMBER + found.path(), found.location(), found.link()));
       }
       return all;
     }
     all.addAll(data.attachments(path));
     if (path.equals(DataLayout.MEMBER)) {
-      for (String name : namesApart()) {
+      for (String name : namesOnWalDisk()) {
         all.addAll(attachments(BELOW_MEMBER + name));
       }
     }
@@ -117,19 +117,19 @@ public final class SplitDisk implements Disk {
     return (data.freeBytes() <= log.freeBytes() ? data : log).capacityBytes();
   }
 
-  private List<String> namesApart() throws IOException {
-    return log.list("").stream().filter(name -> isApart(BELOW_MEMBER + name)).toList();
+  private List<String> namesOnWalDisk() throws IOException {
+    return log.list("").stream().filter(name -> isOnWalDisk(BELOW_MEMBER + name)).toList();
   }
 
   private Disk diskOf(String path) {
-    return isApart(path) ? log : data;
+    return isOnWalDisk(path) ? log : data;
   }
 
-  private static String nameOf(String path) {
-    return isApart(path) ? path.substring(BELOW_MEMBER.length()) : path;
+  private static String pathOnDisk(String path) {
+    return isOnWalDisk(path) ? path.substring(BELOW_MEMBER.length()) : path;
   }
 
-  private static boolean isApart(String path) {
+  private static boolean isOnWalDisk(String path) {
     return path.equals(DataLayout.WAL)
         || path.startsWith(DataLayout.WAL + "/")
         || path.startsWith(DataLayout.WAL + ".")

@@ -63,12 +63,12 @@ final class ProposalWindow {
   }
 
   /// @param ahead the work in flight without this write
-  void proposed(long ahead, long cost) {
+  void onProposed(long ahead, long cost) {
     mostAhead = Math.max(mostAhead, ahead);
     wasFull |= ahead + cost >= size();
   }
 
-  void applied(long proposedNanos, long nowNanos) {
+  void onApplied(long proposedNanos, long nowNanos) {
     if (proposedNanos - roundStartNanos < 0) {
       return; // It was proposed under the previous size.
     }

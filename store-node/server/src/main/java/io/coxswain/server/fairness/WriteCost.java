@@ -30,36 +30,36 @@ public final class WriteCost {
   public static long of(MessageLite request) {
     long operations =
         switch (request) {
-          case TxnRequest txn -> operationsOf(txn);
-          case DeleteRangeRequest delete -> operation(delete.getRangeEnd());
+          case TxnRequest txn -> txnOperationsCost(txn);
+          case DeleteRangeRequest delete -> operationCost(delete.getRangeEnd());
           default -> 0;
         };
     return REQUEST + request.getSerializedSize() + operations;
   }
 
-  private static long operationsOf(TxnRequest txn) {
-    long cost = Math.max(branch(txn.getSuccessList()), branch(txn.getFailureList()));
+  private static long txnOperationsCost(TxnRequest txn) {
+    long cost = Math.max(branchCost(txn.getSuccessList()), branchCost(txn.getFailureList()));
     for (Compare compare : txn.getCompareList()) {
-      cost += operation(compare.getRangeEnd());
+      cost += operationCost(compare.getRangeEnd());
     }
     return cost;
   }
 
-  private static long branch(Iterable<RequestOp> operations) {
+  private static long branchCost(Iterable<RequestOp> operations) {
     long cost = 0;
     for (RequestOp each : operations) {
       cost +=
           switch (each.getRequestCase()) {
-            case REQUEST_RANGE -> operation(each.getRequestRange().getRangeEnd());
-            case REQUEST_DELETE_RANGE -> operation(each.getRequestDeleteRange().getRangeEnd());
-            case REQUEST_TXN -> operationsOf(each.getRequestTxn());
+            case REQUEST_RANGE -> operationCost(each.getRequestRange().getRangeEnd());
+            case REQUEST_DELETE_RANGE -> operationCost(each.getRequestDeleteRange().getRangeEnd());
+            case REQUEST_TXN -> txnOperationsCost(each.getRequestTxn());
             case REQUEST_PUT, REQUEST_NOT_SET -> KEY_OPERATION;
           };
     }
     return cost;
   }
 
-  private static long operation(ByteString rangeEnd) {
+  private static long operationCost(ByteString rangeEnd) {
     return rangeEnd.isEmpty() ? KEY_OPERATION : RANGE_OPERATION;
   }
 }

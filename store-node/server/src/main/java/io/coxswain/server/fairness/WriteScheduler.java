@@ -160,7 +160,7 @@ public final class WriteScheduler {
     ticket.state = adapting ? State.IN_ADAPTIVE_WINDOW : State.IN_FIXED_WINDOW;
     if (adapting) {
       ticket.sinceNanos = clock.nanoTime();
-      window.proposed(inFlight.get(), ticket.cost);
+      window.onProposed(inFlight.get(), ticket.cost);
     }
     inFlight.addAndGet(ticket.cost);
   }
@@ -187,7 +187,7 @@ public final class WriteScheduler {
     if (applied) {
       lastAppliedNanos = clock.nanoTime();
       if (ticket.state == State.IN_ADAPTIVE_WINDOW) {
-        window.applied(ticket.sinceNanos, lastAppliedNanos);
+        window.onApplied(ticket.sinceNanos, lastAppliedNanos);
       }
     }
     ticket.state = State.ENDED;

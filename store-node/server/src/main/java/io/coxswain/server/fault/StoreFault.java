@@ -10,22 +10,22 @@ public final class StoreFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final FaultCode code;
-  private final String because;
+  private final String reason;
 
-  /// @param happened a clause without a full stop
-  /// @param because a clause that fits after "because", without a full stop
+  /// @param problem a clause without a full stop
+  /// @param reason a clause that fits after "because", without a full stop
   /// @param remedy one or more whole sentences
-  public StoreFault(FaultCode code, String happened, String because, String remedy) {
-    this(code, happened, because, remedy, null);
+  public StoreFault(FaultCode code, String problem, String reason, String remedy) {
+    this(code, problem, reason, remedy, null);
   }
 
   /// @param cause the failure underneath, if there is one
   public StoreFault(
-      FaultCode code, String happened, String because, String remedy, @Nullable Throwable cause) {
+      FaultCode code, String problem, String reason, String remedy, @Nullable Throwable cause) {
     requireNonNull(code, "code is null");
-    super("%s, because %s. %s [%s]".formatted(happened, because, remedy, code), cause);
+    super("%s, because %s. %s [%s]".formatted(problem, reason, remedy, code), cause);
     this.code = code;
-    this.because = because;
+    this.reason = reason;
   }
 
   public FaultCode code() {
@@ -33,7 +33,7 @@ public final class StoreFault extends RuntimeException {
   }
 
   /// Returns only the reason, for a caller that builds a message with a different remedy.
-  public String because() {
-    return because;
+  public String reason() {
+    return reason;
   }
 }

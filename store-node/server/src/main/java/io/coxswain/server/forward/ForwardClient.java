@@ -33,25 +33,27 @@ public final class ForwardClient implements PeerCalls {
 
   @Override
   public CompletableFuture<Long> renew(long leader, long leaseId) {
-    return answer(leader, ForwardCodec.renewal(leaseId))
+    return call(leader, ForwardCodec.renewalRequest(leaseId))
         .thenApply(reply -> reply.getLeaseRenewal().getTtlSeconds(0));
   }
 
   @Override
-  public CompletableFuture<Optional<TimeToLive>> inspect(long leader, long leaseId) {
-    return answer(leader, ForwardCodec.inspection(leaseId)).thenApply(ForwardCodec::inspected);
+  public CompletableFuture<Optional<TimeToLive>> timeToLive(long leader, long leaseId) {
+    return call(leader, ForwardCodec.timeToLiveRequest(leaseId))
+        .thenApply(ForwardCodec::timeToLiveReply);
   }
 
   @Override
-  public CompletableFuture<HashAnswer> hash(long member, long revision, Duration own) {
-    return ForwardCodec.orFailure(
-            transport.forward(member, ForwardCodec.hash(revision), deadlines.hash(member, own)))
-        .thenApply(ForwardCodec::hashed);
+  public CompletableFuture<HashAnswer> hash(long member, long revision, Duration localDuration) {
+    return ForwardCodec.failOnError(
+            transport.forward(
+                member, ForwardCodec.hashRequest(revision), deadlines.hash(member, localDuration)))
+        .thenApply(ForwardCodec::hashReply);
   }
 
   @Override
   public CompletableFuture<Telemetry> telemetry(long member, Assessment assessment) {
-    return ForwardCodec.orFailure(
+    return ForwardCodec.failOnError(
             transport.forward(
                 member,
                 ForwardRequest.newBuilder().setAssessment(assessment).build(),
@@ -62,33 +64,33 @@ public final class ForwardClient implements PeerCalls {
   @Override
   public CompletableFuture<FeatureSupport> features(long member) {
     return transport
-        .forward(member, ForwardCodec.featureInspection(), deadlines.call(member))
+        .forward(member, ForwardCodec.featuresRequest(), deadlines.call(member))
         .thenApply(ForwardCodec::featureSupport);
   }
 
   @Override
-  public void ask(
+  public void forward(
       long leader,
       Change change,
       OptionalLong expectedIndex,
       long requestId,
-      Consumer<RuntimeException> refused) {
+      Consumer<RuntimeException> onRefused) {
     var _ =
-        answer(leader, ForwardCodec.change(change, expectedIndex, requestId))
+        call(leader, ForwardCodec.change(change, expectedIndex, requestId))
             .whenComplete((reply, failure) -> {
               if (failure != null) {
-                refused.accept(
-                    Causes.of(failure) instanceof RequestFailed known
+                onRefused.accept(
+                    Causes.unwrap(failure) instanceof RequestFailed known
                         ? known
                         : new RequestFailed(WireError.NO_LEADER));
               } else if (!reply.getMembershipChange().getProposed()) {
-                refused.accept(
+                onRefused.accept(
                     new MembershipMoved(reply.getMembershipChange().getMembershipIndex()));
               }
             });
   }
 
-  private CompletableFuture<ForwardReply> answer(long member, ForwardRequest question) {
-    return ForwardCodec.orFailure(transport.forward(member, question, deadlines.call(member)));
+  private CompletableFuture<ForwardReply> call(long member, ForwardRequest request) {
+    return ForwardCodec.failOnError(transport.forward(member, request, deadlines.call(member)));
   }
 }

@@ -32,13 +32,13 @@ public final class ForwardCodec {
 
   private ForwardCodec() {}
 
-  static ForwardRequest renewal(long leaseId) {
+  static ForwardRequest renewalRequest(long leaseId) {
     return ForwardRequest.newBuilder()
         .setLeaseRenewal(LeaseRenewal.newBuilder().addLeaseIds(leaseId))
         .build();
   }
 
-  static ForwardRequest featureInspection() {
+  static ForwardRequest featuresRequest() {
     return ForwardRequest.newBuilder()
         .setFeatureInspection(FeatureInspection.getDefaultInstance())
         .build();
@@ -53,7 +53,7 @@ public final class ForwardCodec {
     return reply.getFeatureSupport();
   }
 
-  static ForwardRequest inspection(long leaseId) {
+  static ForwardRequest timeToLiveRequest(long leaseId) {
     return ForwardRequest.newBuilder()
         .setLeaseInspection(LeaseInspection.newBuilder().setLeaseId(leaseId))
         .build();
@@ -94,13 +94,13 @@ public final class ForwardCodec {
         : OptionalLong.empty();
   }
 
-  static ForwardReply renewed(long ttlSeconds) {
+  static ForwardReply renewalReply(long ttlSeconds) {
     return ForwardReply.newBuilder()
         .setLeaseRenewal(LeaseRenewalResult.newBuilder().addTtlSeconds(ttlSeconds))
         .build();
   }
 
-  static ForwardReply inspected(Optional<TimeToLive> found) {
+  static ForwardReply timeToLiveReply(Optional<TimeToLive> found) {
     LeaseInspectionResult.Builder result =
         LeaseInspectionResult.newBuilder().setRemainingTtlSeconds(NO_SUCH_LEASE);
     found.ifPresent(lease ->
@@ -110,7 +110,7 @@ public final class ForwardCodec {
     return ForwardReply.newBuilder().setLeaseInspection(result).build();
   }
 
-  static Optional<TimeToLive> inspected(ForwardReply reply) {
+  static Optional<TimeToLive> timeToLiveReply(ForwardReply reply) {
     LeaseInspectionResult result = reply.getLeaseInspection();
     return result.getRemainingTtlSeconds() == NO_SUCH_LEASE
         ? Optional.empty()
@@ -118,13 +118,13 @@ public final class ForwardCodec {
             new TimeToLive(result.getRemainingTtlSeconds(), result.getGrantedTtlSeconds()));
   }
 
-  static ForwardReply judged(ReconfigCheck.Verdict verdict) {
+  static ForwardReply verdictReply(ReconfigCheck.Verdict verdict) {
     return switch (verdict) {
       case ReconfigCheck.Verdict.Allowed _ ->
           ForwardReply.newBuilder()
               .setMembershipChange(MembershipChangeResult.newBuilder().setProposed(true))
               .build();
-      case ReconfigCheck.Verdict.Denied(WireError error) -> failed(error);
+      case ReconfigCheck.Verdict.Denied(WireError error) -> errorReply(error);
       case ReconfigCheck.Verdict.Outdated(long index) ->
           ForwardReply.newBuilder()
               .setMembershipChange(MembershipChangeResult.newBuilder().setMembershipIndex(index))
@@ -132,13 +132,13 @@ public final class ForwardCodec {
     };
   }
 
-  static ForwardRequest hash(long revision) {
+  static ForwardRequest hashRequest(long revision) {
     return ForwardRequest.newBuilder()
         .setHashInspection(HashInspection.newBuilder().setRevision(revision))
         .build();
   }
 
-  static ForwardReply hashed(HashAnswer found) {
+  static ForwardReply hashReply(HashAnswer found) {
     return ForwardReply.newBuilder()
         .setHashInspection(
             HashInspectionResult.newBuilder()
@@ -149,7 +149,7 @@ public final class ForwardCodec {
         .build();
   }
 
-  static HashAnswer hashed(ForwardReply reply) {
+  static HashAnswer hashReply(ForwardReply reply) {
     HashInspectionResult result = reply.getHashInspection();
     return new HashAnswer(
         result.getHash(),
@@ -158,19 +158,21 @@ public final class ForwardCodec {
         result.getCurrentRevision());
   }
 
-  public static ForwardReply failed(WireError error) {
+  public static ForwardReply errorReply(WireError error) {
     return ForwardReply.newBuilder().setError(error.name()).build();
   }
 
   /// Encodes a local failure as an error reply.
-  static ForwardReply failed(Throwable failure) {
-    return failed(
-        Causes.of(failure) instanceof RequestFailed known ? known.error() : WireError.NOT_LEADER);
+  static ForwardReply errorReply(Throwable failure) {
+    return errorReply(
+        Causes.unwrap(failure) instanceof RequestFailed known
+            ? known.error()
+            : WireError.NOT_LEADER);
   }
 
   /// Fails the future if the reply holds an error. A transport failure becomes `NO_LEADER`.
-  static CompletableFuture<ForwardReply> orFailure(CompletableFuture<ForwardReply> asked) {
-    return asked.handle((reply, failure) -> {
+  static CompletableFuture<ForwardReply> failOnError(CompletableFuture<ForwardReply> call) {
+    return call.handle((reply, failure) -> {
       if (failure != null) {
         throw new RequestFailed(WireError.NO_LEADER);
       }

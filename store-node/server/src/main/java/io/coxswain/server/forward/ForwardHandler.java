@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 /// Handles requests that other members forward to this one. Most of them need the leader.
 /// Thread-safe, never blocks.
 ///
-/// @param leads whether this member is the leader
+/// @param isLeader whether this member is the leader
 /// @param telemetry returns this member's telemetry, given the caller's ID and assessment
 public record ForwardHandler(
-    BooleanSupplier leads,
+    BooleanSupplier isLeader,
     Lessor lessor,
     MembershipProposer membership,
     Hashes hashes,
@@ -31,24 +31,28 @@ public record ForwardHandler(
     Supplier<FeatureSupport> features) {
 
   /// Handles a request. A failure is returned as an error reply.
-  public CompletableFuture<ForwardReply> answer(ForwardRequest request) {
-    boolean ofAnyMember =
+  public CompletableFuture<ForwardReply> handle(ForwardRequest request) {
+    boolean servedByAnyMember =
         request.hasHashInspection() || request.hasAssessment() || request.hasFeatureInspection();
-    return ofAnyMember || leads.getAsBoolean()
-        ? carryOut(request).exceptionally(ForwardCodec::failed)
-        : CompletableFuture.completedFuture(ForwardCodec.failed(WireError.NOT_LEADER));
+    return servedByAnyMember || isLeader.getAsBoolean()
+        ? execute(request).exceptionally(ForwardCodec::errorReply)
+        : CompletableFuture.completedFuture(ForwardCodec.errorReply(WireError.NOT_LEADER));
   }
 
-  private CompletableFuture<ForwardReply> carryOut(ForwardRequest request) {
+  private CompletableFuture<ForwardReply> execute(ForwardRequest request) {
     return switch (request.getQuestionCase()) {
       case HASH_INSPECTION ->
-          hashes.hashKv(request.getHashInspection().getRevision()).thenApply(ForwardCodec::hashed);
+          hashes
+              .hashKv(request.getHashInspection().getRevision())
+              .thenApply(ForwardCodec::hashReply);
       case LEASE_RENEWAL ->
-          lessor.renew(request.getLeaseRenewal().getLeaseIds(0)).thenApply(ForwardCodec::renewed);
+          lessor
+              .renew(request.getLeaseRenewal().getLeaseIds(0))
+              .thenApply(ForwardCodec::renewalReply);
       case LEASE_INSPECTION ->
           lessor
-              .inspect(request.getLeaseInspection().getLeaseId())
-              .thenApply(ForwardCodec::inspected);
+              .timeToLive(request.getLeaseInspection().getLeaseId())
+              .thenApply(ForwardCodec::timeToLiveReply);
       case ASSESSMENT ->
           CompletableFuture.completedFuture(
               ForwardReply.newBuilder()
@@ -58,28 +62,28 @@ public record ForwardHandler(
       case FEATURE_INSPECTION ->
           CompletableFuture.completedFuture(
               ForwardReply.newBuilder().setFeatureSupport(features.get()).build());
-      case MEMBERSHIP_CHANGE -> judge(request);
+      case MEMBERSHIP_CHANGE -> proposeChange(request);
       case QUESTION_NOT_SET -> notCapable();
     };
   }
 
-  private CompletableFuture<ForwardReply> judge(ForwardRequest request) {
+  private CompletableFuture<ForwardReply> proposeChange(ForwardRequest request) {
     MembershipChange wire = request.getMembershipChange();
     Optional<Change> change = ForwardCodec.change(wire);
     if (change.isEmpty()) {
       return notCapable();
     }
-    CompletableFuture<ForwardReply> answer = new CompletableFuture<>();
+    CompletableFuture<ForwardReply> reply = new CompletableFuture<>();
     membership.proposeFor(
         request.getRoute().getFromId(),
         wire.getRequestId(),
         change.get(),
         ForwardCodec.expectedIndex(wire),
-        verdict -> answer.complete(ForwardCodec.judged(verdict)));
-    return answer;
+        verdict -> reply.complete(ForwardCodec.verdictReply(verdict)));
+    return reply;
   }
 
   private static CompletableFuture<ForwardReply> notCapable() {
-    return CompletableFuture.completedFuture(ForwardCodec.failed(WireError.NOT_CAPABLE));
+    return CompletableFuture.completedFuture(ForwardCodec.errorReply(WireError.NOT_CAPABLE));
   }
 }

@@ -88,7 +88,7 @@ final class LeaderCalls {
             if (failure == null) {
               result.complete(value);
             } else if (latest) {
-              failOrRetry(attempt, Causes.of(failure));
+              failOrRetry(attempt, Causes.unwrap(failure));
             }
           });
     }

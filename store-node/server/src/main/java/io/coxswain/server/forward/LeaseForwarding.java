@@ -17,7 +17,7 @@ public final class LeaseForwarding implements LeaseReads {
   private final long memberId;
   private final LeaderCalls leader;
   private final Lessor lessor;
-  private final LeaseStore book;
+  private final LeaseStore leases;
   private final PeerCalls peers;
 
   public LeaseForwarding(
@@ -25,9 +25,9 @@ public final class LeaseForwarding implements LeaseReads {
       LeaderFeed leaders,
       Reads reads,
       Lessor lessor,
-      LeaseStore book,
+      LeaseStore leases,
       PeerCalls peers) {
-    this.book = book;
+    this.leases = leases;
     this.memberId = memberId;
     this.leader = new LeaderCalls(leaders, reads);
     this.lessor = lessor;
@@ -41,22 +41,23 @@ public final class LeaseForwarding implements LeaseReads {
 
   @Override
   public CompletableFuture<Optional<TimeToLive>> timeToLive(long leaseId) {
-    return leader.call(id -> id == memberId ? lessor.inspect(leaseId) : peers.inspect(id, leaseId));
+    return leader.call(
+        id -> id == memberId ? lessor.timeToLive(leaseId) : peers.timeToLive(id, leaseId));
   }
 
   @Override
   public List<ByteString> keys(long leaseId) {
-    return book.keysOf(leaseId);
+    return leases.keysOf(leaseId);
   }
 
   @Override
   public NavigableSet<ByteString> sortedKeys(long leaseId) {
-    return book.sortedKeysOf(leaseId);
+    return leases.sortedKeysOf(leaseId);
   }
 
   @Override
   public int count() {
-    return book.size();
+    return leases.size();
   }
 
   @Override

@@ -18,12 +18,12 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
   CompletableFuture<Long> renew(long leader, long leaseId);
 
   /// Asks the leader for a lease's remaining TTL.
-  CompletableFuture<Optional<TimeToLive>> inspect(long leader, long leaseId);
+  CompletableFuture<Optional<TimeToLive>> timeToLive(long leader, long leaseId);
 
   /// Asks a member for a hash of everything up to a revision.
   ///
-  /// @param own how long this member took for the same hash
-  CompletableFuture<HashAnswer> hash(long member, long revision, Duration own);
+  /// @param localDuration how long this member took for the same hash
+  CompletableFuture<HashAnswer> hash(long member, long revision, Duration localDuration);
 
   /// Sends an assessment to a member and returns that member's telemetry.
   CompletableFuture<Telemetry> telemetry(long member, Assessment assessment);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record AuthenticatedUsers(Access access, boolean byCertificate) implements Users {
   @Override
   public boolean isAuthEnabled() {
-    return !access.isOpen();
+    return !access.isAuthDisabled();
   }
 
   @Override

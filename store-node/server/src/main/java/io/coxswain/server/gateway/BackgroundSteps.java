@@ -49,7 +49,7 @@ final class BackgroundSteps {
 
   private void runNext() {
     scheduled = false;
-    for (SequencedSet<Step> line : steps.lines()) {
+    for (SequencedSet<Step> line : steps.holderQueues()) {
       if (!pacing.mustWait(line.getFirst().holder(), Work.RANGE)) {
         run(line.getFirst());
         return;
@@ -70,7 +70,7 @@ final class BackgroundSteps {
     try {
       pacing.run(step.holder(), Work.RANGE, step.task());
     } finally {
-      steps.served(step.holder(), step);
+      steps.markServed(step.holder(), step);
       scheduleNext();
     }
   }

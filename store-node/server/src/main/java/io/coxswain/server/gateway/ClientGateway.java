@@ -59,7 +59,7 @@ import java.util.stream.Stream;
 /// learners are implemented once.
 public final class ClientGateway {
   private static final long TICK_MILLIS = 250;
-  private static final long BREAK_MILLIS_MAX = 500;
+  private static final long CLOSE_MILLIS_MAX = 500;
 
   private final NettyLoops loops;
   private final Clock clock;
@@ -69,18 +69,18 @@ public final class ClientGateway {
   private final Server inProcess;
   private final ManagedChannel toServices;
   private final ExecutorService waiting;
-  private final HttpRouter surface;
-  private final HttpRouter figures;
+  private final HttpRouter clientRouter;
+  private final HttpRouter metricsRouter;
   private final Future<?> ticks;
   private final PacerTimer pacerTimer;
   private final List<ClientPort> ports = new ArrayList<>();
   private final List<HttpPort> httpPorts = new ArrayList<>();
 
-  /// @param more services to serve in addition to etcd's
+  /// @param extraServices services to serve in addition to etcd's
   public ClientGateway(
       NettyLoops loops,
       ClientApi api,
-      List<ServerServiceDefinition> more,
+      List<ServerServiceDefinition> extraServices,
       ApiBackend backend,
       Metrics metrics,
       Clock clock,
@@ -90,13 +90,13 @@ public final class ClientGateway {
     this.clock = clock;
     this.api = api;
     this.services = new ArrayList<>(api.services());
-    this.services.addAll(more.stream().map(api::guard).toList());
+    this.services.addAll(extraServices.stream().map(api::guard).toList());
     this.services.add(api.guard(api.usage()));
     this.services.add(api.guard(api.redirects().service()));
     this.limits = limits;
     String name = InProcessServerBuilder.generateName();
     toServices = channelTo(name);
-    waiting = WaitingThreads.open();
+    waiting = WaitingThreads.newExecutor();
     Users users =
         new AuthenticatedUsers(
             new Access(backend, loops), backend.authentication().byCertificate());
@@ -109,11 +109,12 @@ public final class ClientGateway {
             backend.facts().pacer());
     StreamBudget open = inbound.connections().calls();
     WaitingCalls calls =
-        new WaitingCalls(toServices, waiting, open.streams(), open.waitingCalls(), api.answers());
+        new WaitingCalls(
+            toServices, waiting, open.streams(), open.waitingCalls(), api.responseBudget());
     Stream.of(new LockService(calls), new ElectionService(calls))
         .map(service ->
             ServerInterceptors.intercept(api.guard(service.bindService()), api.redirects()))
-        .map(service -> ChunkedResponses.in(service, _ -> {}))
+        .map(service -> ChunkedResponses.wrap(service, _ -> {}))
         .forEach(services::add);
     inProcess =
         InProcessServerBuilder.forName(name).directExecutor().addServices(services).build().start();
@@ -133,14 +134,15 @@ public final class ClientGateway {
             .next()
             .scheduleWithFixedDelay(tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     Map<String, Handler> pages = pages(api::responsePermit, health, metrics);
-    Handler json = e -> e.answer(HttpReply.notFound());
-    figures = new HttpRouter(withoutData(pages), json, clock, inbound, BrowserAccess.ANY);
+    Handler json = e -> e.respond(HttpReply.notFound());
+    metricsRouter =
+        new HttpRouter(metricsPortPages(pages), json, clock, inbound, BrowserAccess.ANY);
     if (limits.json()) {
       JsonRoutes routes = new JsonRoutes(toServices, backend.authentication().byCertificate());
-      pages.putAll(routes.byName(more));
+      pages.putAll(routes.handlersByMethodName(extraServices));
       json = routes;
     }
-    surface = new HttpRouter(pages, json, clock, inbound, limits.browsers());
+    clientRouter = new HttpRouter(pages, json, clock, inbound, limits.browsers());
     bindMetrics(metrics, inbound);
     pacerTimer =
         new PacerTimer(loops.group(), backend.facts().pacer(), clock, api::releasePacedWrites);
@@ -149,7 +151,7 @@ public final class ClientGateway {
 
   /// The pools for open calls, by their label in the metrics.
   public Map<String, FairPool> pools() {
-    StreamBudget calls = surface.inbound().connections().calls();
+    StreamBudget calls = clientRouter.inbound().connections().calls();
     return Map.of(
         "streams",
         calls.streams(),
@@ -158,23 +160,23 @@ public final class ClientGateway {
         "waiting_calls",
         calls.waitingCalls(),
         "open_requests",
-        surface.inbound().openRequests());
+        clientRouter.inbound().openRequests());
   }
 
   /// Every HTTP path that the client ports serve beside those of [JsonRoutes#METHODS].
   public Set<String> httpPaths() {
-    return surface.paths();
+    return clientRouter.paths();
   }
 
   private void bindMetrics(Metrics metrics, InboundBudget inbound) {
     pools()
         .forEach((name, pool) -> {
-          metrics.compute(LimitMetric.CLIENT_POOL_BYTES, pool::used, name);
-          metrics.compute(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);
-          metrics.compute(LimitMetric.CLIENT_POOL_REJECTED, pool::rejected, name);
+          metrics.registerCallback(LimitMetric.CLIENT_POOL_BYTES, pool::used, name);
+          metrics.registerCallback(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);
+          metrics.registerCallback(LimitMetric.CLIENT_POOL_REJECTED, pool::rejected, name);
         });
-    metrics.compute(Metric.CLIENT_CONNECTIONS, inbound.connections()::open);
-    metrics.compute(Metric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
+    metrics.registerCallback(Metric.CLIENT_CONNECTIONS, inbound.connections()::openCount);
+    metrics.registerCallback(Metric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
   }
 
   /// Returns a channel that never goes idle, so that it opens every call on the calling thread,
@@ -192,7 +194,7 @@ public final class ClientGateway {
   /// @throws IOException if the address cannot be bound
   public ClientPort open(SocketAddress address, PortSecurity security) throws IOException {
     return open(
-        address, true, PortNegotiator.allProtocols(surface, security, clientStreamingPaths()));
+        address, true, PortNegotiator.allProtocols(clientRouter, security, clientStreamingPaths()));
   }
 
   /// Opens a gRPC-only port, which is used for client URLs when `--listen-client-http-urls` is set.
@@ -202,7 +204,7 @@ public final class ClientGateway {
     return open(
         address,
         false,
-        PortNegotiator.grpcOnly(surface.inbound(), security, clientStreamingPaths()));
+        PortNegotiator.grpcOnly(clientRouter.inbound(), security, clientStreamingPaths()));
   }
 
   private Set<String> clientStreamingPaths() {
@@ -225,7 +227,10 @@ public final class ClientGateway {
         ClientPort.open(
             address,
             loops,
-            surface.inbound().connections().guarding(Sockets.listening(address), http1),
+            clientRouter
+                .inbound()
+                .connections()
+                .channelFactory(Sockets.serverChannelType(address), http1),
             api,
             services,
             negotiation,
@@ -238,7 +243,7 @@ public final class ClientGateway {
   ///
   /// @throws IOException if the address cannot be bound
   public HttpPort openHttp(SocketAddress address, PortSecurity security) throws IOException {
-    return openHttp(address, surface, security);
+    return openHttp(address, clientRouter, security);
   }
 
   /// Opens a port that serves only metrics and probes (`--listen-metrics-urls`). It needs no
@@ -246,7 +251,7 @@ public final class ClientGateway {
   ///
   /// @throws IOException if the address cannot be bound
   public HttpPort openMetrics(SocketAddress address, PortSecurity security) throws IOException {
-    return openHttp(address, figures, security);
+    return openHttp(address, metricsRouter, security);
   }
 
   private HttpPort openHttp(SocketAddress address, HttpRouter router, PortSecurity security)
@@ -259,7 +264,7 @@ public final class ClientGateway {
   /// Closes all ports. Stops accepting calls, waits up to `grace` for running calls, and then
   /// closes the remaining connections. An interrupt ends the wait early.
   public void close(Duration grace) {
-    ports.forEach(ClientPort::refuseNew);
+    ports.forEach(ClientPort::stopAccepting);
     httpPorts.forEach(HttpPort::close);
     toServices.shutdown();
     try {
@@ -267,7 +272,7 @@ public final class ClientGateway {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    surface.inbound().connections().breakAll().awaitUninterruptibly(BREAK_MILLIS_MAX);
+    clientRouter.inbound().connections().abortAll().awaitUninterruptibly(CLOSE_MILLIS_MAX);
     ports.forEach(ClientPort::close);
     toServices.shutdownNow();
     inProcess.shutdownNow();
@@ -285,7 +290,7 @@ public final class ClientGateway {
 
   /// Selects the paths that etcd serves on `--listen-metrics-urls` (`server/embed/etcd.go`,
   /// serveMetrics).
-  private static Map<String, Handler> withoutData(Map<String, Handler> pages) {
+  private static Map<String, Handler> metricsPortPages(Map<String, Handler> pages) {
     return pages.entrySet().stream()
         .filter(page -> page.getKey().matches("/(metrics|health|livez|readyz)(/.*)?"))
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -82,13 +82,13 @@ public final class ClientPort {
   }
 
   /// Stops accepting connections and calls. Running calls continue.
-  void refuseNew() {
+  void stopAccepting() {
     server.shutdown();
   }
 
-  /// Blocks until all calls have ended, for at most `patience`.
-  void awaitCalls(Duration patience) throws InterruptedException {
-    var _ = server.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+  /// Blocks until all calls have ended, for at most `timeout`.
+  void awaitCalls(Duration timeout) throws InterruptedException {
+    var _ = server.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   void close() {

@@ -121,7 +121,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
         refuse(context, streamId);
         return frameBytes;
       }
-      follow(outlet, data, endOfStream);
+      trackPartialMessage(outlet, data, endOfStream);
     }
     return super.onDataRead(context, streamId, data, padding, endOfStream);
   }
@@ -136,7 +136,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
   }
 
   /// Charges partly received gRPC messages to the inbound budget.
-  private void follow(Outlet outlet, ByteBuf data, boolean endOfStream) {
+  private void trackPartialMessage(Outlet outlet, ByteBuf data, boolean endOfStream) {
     Unfinished known = outlet.unfinished;
     if (known == null) {
       if (endOfStream) {
@@ -149,17 +149,17 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
               inbound.begin(outlet.origin.holder(), BYTES_HELD_PER_BYTE, sender));
       outlet.unfinished = known;
     }
-    long incomplete = known.messages().incompleteAfter(data);
+    long incomplete = known.messages().scan(data);
     if (incomplete == 0 || endOfStream) {
-      known.arrival().isComplete(outlet.path == null ? "" : outlet.path);
+      known.arrival().markComplete(outlet.path == null ? "" : outlet.path);
     } else {
-      known.arrival().holds(incomplete, known.messages().announced());
+      known.arrival().recordPartial(incomplete, known.messages().declaredBytes());
     }
   }
 
   /// Rejects the stream with etcd's "too many requests" error, bypassing gRPC.
   private void refuse(ChannelHandlerContext context, int streamId) {
-    ClientConnection.of(context.channel()).input().rejected();
+    ClientConnection.of(context.channel()).input().onStreamRejected();
     Status status = Faults.toStatus(new RequestFailed(WireError.TOO_MANY_REQUESTS));
     Http2Headers trailers =
         new DefaultHttp2Headers()
@@ -230,7 +230,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
 
     void release() {
       if (unfinished != null) {
-        unfinished.arrival().isOver();
+        unfinished.arrival().release();
       }
       if (retained != null) {
         retained.release();
@@ -243,8 +243,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
 
     @Override
-    public void send(ByteString piece, Sent sent) {
-      ByteBuffer[] parts = piece.asReadOnlyByteBufferList().toArray(ByteBuffer[]::new);
+    public void send(ByteString chunk, Sent sent) {
+      ByteBuffer[] parts = chunk.asReadOnlyByteBufferList().toArray(ByteBuffer[]::new);
       ByteBuf data = Unpooled.wrappedBuffer(parts.length, parts); // Does not copy.
       var _ =
           h2.encoder()
@@ -254,7 +254,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
 
     @Override
-    public boolean takesMore() {
+    public boolean isWritable() {
       return context.channel().isWritable();
     }
 

@@ -20,19 +20,22 @@ public final class HttpPort implements AutoCloseable {
   }
 
   static HttpPort open(
-      SocketAddress address, NettyLoops loops, HttpRouter surface, PortSecurity security)
+      SocketAddress address, NettyLoops loops, HttpRouter router, PortSecurity security)
       throws IOException {
-    Http1 http1 = new Http1(surface);
+    Http1 http1 = new Http1(router);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops.group())
             .channelFactory(
-                surface.inbound().connections().guarding(Sockets.listening(address), true))
+                router
+                    .inbound()
+                    .connections()
+                    .channelFactory(Sockets.serverChannelType(address), true))
             .childHandler(
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    channel.pipeline().addLast(security.beforeHttp1(http1.inPlace()));
+                    channel.pipeline().addLast(security.firstHttp1Handler(http1.initializer()));
                   }
                 })
             .bind(address)

@@ -62,7 +62,7 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   /// Runs `task` on the calling thread's event loop, after the loop has read from all its sockets.
   ///
   /// @return false if the thread is not an event loop, or the loop is shutting down
-  public static boolean afterReads(Runnable task) {
+  public static boolean tryRunAfterReads(Runnable task) {
     EventExecutor here = ThreadExecutorMap.currentExecutor();
     if (here == null) {
       return false;

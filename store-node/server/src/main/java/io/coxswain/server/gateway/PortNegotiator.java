@@ -23,11 +23,11 @@ final class PortNegotiator {
     InboundBudget inbound = router.inbound();
     return GrpcConnection.negotiatedBy(grpc -> {
       Http2ConnectionHandler h2 = grpc.http2();
-      InboundFlow flow = InboundFlow.of(h2);
+      InboundFlow flow = InboundFlow.install(h2);
       h2.decoder().frameListener(new GrpcStreams(h2, flow, inbound, clientStreamingPaths));
       h2.decoder().frameListener(new JsonStreams(h2, flow, router));
-      StreamLimit.guard(h2, inbound.connections());
-      return security.before(new ProtocolDetector(grpc, http1, inbound.connections()));
+      StreamLimit.install(h2, inbound.connections());
+      return security.firstHandler(new ProtocolDetector(grpc, http1, inbound.connections()));
     });
   }
 
@@ -37,9 +37,10 @@ final class PortNegotiator {
     return GrpcConnection.negotiatedBy(grpc -> {
       Http2ConnectionHandler h2 = grpc.http2();
       h2.decoder()
-          .frameListener(new GrpcStreams(h2, InboundFlow.of(h2), inbound, clientStreamingPaths));
-      StreamLimit.guard(h2, inbound.connections());
-      return security.before(grpc.grpcHandler());
+          .frameListener(
+              new GrpcStreams(h2, InboundFlow.install(h2), inbound, clientStreamingPaths));
+      StreamLimit.install(h2, inbound.connections());
+      return security.firstHandler(grpc.grpcHandler());
     });
   }
 }

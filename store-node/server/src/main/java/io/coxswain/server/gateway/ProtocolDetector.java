@@ -48,10 +48,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     if (prefaceSoFar && seen < PREFACE.readableBytes()) {
       return; // "P" may still become POST
     }
-    if (prefaceSoFar && connections.mayStay(context.channel())) {
-      handToGrpc(context);
+    if (prefaceSoFar && connections.tryAdmitHttp2(context.channel())) {
+      switchToGrpc(context);
     } else if (!prefaceSoFar && first >= 'A' && first <= 'Z') {
-      handToHttp1(context);
+      switchToHttp1(context);
     } else {
       in.skipBytes(in.readableBytes());
       var _ = context.close();
@@ -62,14 +62,14 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
   /// Adds gRPC's handler and fires the negotiation event before this handler is removed. Otherwise
   /// the replayed bytes would reach gRPC's write-buffering handler.
-  private void handToGrpc(ChannelHandlerContext context) {
+  private void switchToGrpc(ChannelHandlerContext context) {
     context.pipeline().addAfter(context.name(), null, grpc.grpcHandler());
     negotiation.fire(context);
   }
 
   /// Detaches gRPC, whose handshake timer would otherwise close the connection while it is in use.
   /// Also removes gRPC's write-buffering handler, which is last in the pipeline.
-  private void handToHttp1(ChannelHandlerContext context) {
+  private void switchToHttp1(ChannelHandlerContext context) {
     grpc.detach();
     context.pipeline().removeLast();
     http1.install(context);

@@ -13,15 +13,16 @@ public final class HealthMetrics {
 
   /// The values are computed at each scrape.
   public static void bind(Metrics metrics, Supplier<Health> health) {
-    metrics.compute(
+    metrics.registerCallback(
         HealthMetric.SICK, () -> health.get().getSickness() == Health.Sickness.NONE ? 0 : 1);
     for (HealthCause cause : HealthCause.values()) {
-      metrics.compute(HealthMetric.FINDING, () -> has(health.get(), cause) ? 1 : 0, cause.word());
+      metrics.registerCallback(
+          HealthMetric.FINDING, () -> has(health.get(), cause) ? 1 : 0, cause.label());
     }
   }
 
   private static boolean has(Health health, HealthCause cause) {
     return health.getFindingsList().stream()
-        .anyMatch(finding -> finding.getCause().equals(cause.word()));
+        .anyMatch(finding -> finding.getCause().equals(cause.label()));
   }
 }

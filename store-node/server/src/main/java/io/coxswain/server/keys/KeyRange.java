@@ -25,13 +25,13 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
   /// @param rangeEnd empty for the one key, a single zero byte for all keys from `key` on, otherwise the exclusive end
   public static KeyRange of(ByteString key, ByteString rangeEnd) {
     if (rangeEnd.isEmpty()) {
-      return one(key);
+      return ofKey(key);
     }
     return new KeyRange(key, rangeEnd.equals(ZERO_BYTE) ? Optional.empty() : Optional.of(rangeEnd));
   }
 
   /// The range of exactly one key.
-  public static KeyRange one(ByteString key) {
+  public static KeyRange ofKey(ByteString key) {
     return new KeyRange(key, Optional.of(successor(key)));
   }
 

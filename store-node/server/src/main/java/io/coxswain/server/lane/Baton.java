@@ -8,15 +8,15 @@ import java.util.concurrent.atomic.AtomicReference;
 ///
 /// | From | Call | To |
 /// |---|---|---|
-/// | `THREAD` | [#layDown()] | `NOBODY` |
+/// | `THREAD` | [#idle()] | `NOBODY` |
 /// | `NOBODY` | [#wake()], [#reclaim()] | `THREAD` |
-/// | `NOBODY` | [#promise()] | `PROMISED` |
-/// | `NOBODY` | [#take()] | `GUEST` |
-/// | `PROMISED` | [#redeem()], [#take()] | `GUEST` |
+/// | `NOBODY` | [#reserve()] | `PROMISED` |
+/// | `NOBODY` | [#tryAcquire()] | `GUEST` |
+/// | `PROMISED` | [#claimReserved()], [#tryAcquire()] | `GUEST` |
 /// | `PROMISED` | [#reclaim()] | `THREAD` |
-/// | `GUEST` | [#giveBack()] | `NOBODY` |
+/// | `GUEST` | [#release()] | `NOBODY` |
 /// | `GUEST` | [#reclaim()] | `GUEST_WITH_THREAD_WAITING` |
-/// | `GUEST_WITH_THREAD_WAITING` | [#giveBack()] | `THREAD` |
+/// | `GUEST_WITH_THREAD_WAITING` | [#release()] | `THREAD` |
 ///
 /// A reservation (`PROMISED`) is not exclusive. A thread with an urgent event, or the lane's thread
 /// at its deadline, can take the baton first.
@@ -32,7 +32,7 @@ final class Baton {
   private final AtomicReference<Holder> holder = new AtomicReference<>(Holder.THREAD);
 
   /// Releases the baton before the lane's thread sleeps.
-  void layDown() {
+  void idle() {
     holder.set(Holder.NOBODY);
   }
 
@@ -45,9 +45,9 @@ final class Baton {
         case THREAD -> {
           return true;
         }
-        case NOBODY -> pass(Holder.NOBODY, Holder.THREAD);
-        case PROMISED -> pass(Holder.PROMISED, Holder.THREAD);
-        case GUEST -> pass(Holder.GUEST, Holder.GUEST_WITH_THREAD_WAITING);
+        case NOBODY -> transition(Holder.NOBODY, Holder.THREAD);
+        case PROMISED -> transition(Holder.PROMISED, Holder.THREAD);
+        case GUEST -> transition(Holder.GUEST, Holder.GUEST_WITH_THREAD_WAITING);
         case GUEST_WITH_THREAD_WAITING -> {
           return false;
         }
@@ -58,37 +58,37 @@ final class Baton {
   /// Gives a free baton to the sleeping thread. If this returns true, the caller must wake the
   /// thread.
   boolean wake() {
-    return pass(Holder.NOBODY, Holder.THREAD);
+    return transition(Holder.NOBODY, Holder.THREAD);
   }
 
-  /// Reserves a free baton for the caller, which must call [#redeem()] soon. Until then, other
+  /// Reserves a free baton for the caller, which must call [#claimReserved()] soon. Until then, other
   /// producers only need to queue their ordinary events.
-  boolean promise() {
-    return pass(Holder.NOBODY, Holder.PROMISED);
+  boolean reserve() {
+    return transition(Holder.NOBODY, Holder.PROMISED);
   }
 
   /// Acquires a reserved baton as a guest. Returns false if another thread took it first.
-  boolean redeem() {
-    return pass(Holder.PROMISED, Holder.GUEST);
+  boolean claimReserved() {
+    return transition(Holder.PROMISED, Holder.GUEST);
   }
 
   /// Acquires the baton as a guest. Returns false if another thread is running the lane.
-  boolean take() {
-    return pass(Holder.NOBODY, Holder.GUEST) || redeem();
+  boolean tryAcquire() {
+    return transition(Holder.NOBODY, Holder.GUEST) || claimReserved();
   }
 
   /// Releases the baton after a guest's turn.
   ///
   /// @return true if the baton went to the lane's waiting thread, which the caller must wake
-  boolean giveBack() {
-    if (pass(Holder.GUEST, Holder.NOBODY)) {
+  boolean release() {
+    if (transition(Holder.GUEST, Holder.NOBODY)) {
       return false;
     }
     holder.set(Holder.THREAD);
     return true;
   }
 
-  private boolean pass(Holder from, Holder to) {
+  private boolean transition(Holder from, Holder to) {
     return holder.get() == from && holder.compareAndSet(from, to);
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class BoundedQueue<E> {
   private final int capacity;
   private final int mask;
-  private final AtomicReferenceArray<@Nullable E> places;
+  private final AtomicReferenceArray<@Nullable E> slots;
   private final AtomicLong tail = new AtomicLong();
   private final AtomicLong head = new AtomicLong();
 
@@ -21,37 +21,37 @@ final class BoundedQueue<E> {
     this.capacity = capacity;
     int length = Integer.highestOneBit(Math.max(1, capacity - 1)) << 1;
     this.mask = length - 1;
-    this.places = new AtomicReferenceArray<>(length);
+    this.slots = new AtomicReferenceArray<>(length);
   }
 
   /// Returns false if the queue is full.
   boolean offer(E element) {
-    long place;
+    long position;
     do {
-      place = tail.get();
-      if (place - head.get() >= capacity) {
+      position = tail.get();
+      if (position - head.get() >= capacity) {
         return false;
       }
-    } while (!tail.compareAndSet(place, place + 1));
-    places.set((int) place & mask, element);
+    } while (!tail.compareAndSet(position, position + 1));
+    slots.set((int) position & mask, element);
     return true;
   }
 
   /// The oldest element, null if none is ready. Consumer only.
   @Nullable E poll() {
-    long place = head.get();
-    int slot = (int) place & mask;
-    E element = places.get(slot);
+    long position = head.get();
+    int slot = (int) position & mask;
+    E element = slots.get(slot);
     if (element != null) {
-      places.setPlain(slot, null);
-      head.setRelease(place + 1);
+      slots.setPlain(slot, null);
+      head.setRelease(position + 1);
     }
     return element;
   }
 
   /// Whether nothing is ready to be polled. Consumer only.
   boolean isEmpty() {
-    return places.get((int) head.get() & mask) == null;
+    return slots.get((int) head.get() & mask) == null;
   }
 
   /// The number of elements, including reserved slots that are not filled yet.

@@ -27,7 +27,7 @@ public interface Lane<E> {
   /// Whether a turn may run on the thread that offers an event, while the lane's own thread sleeps.
   /// This saves two context switches for each event. Only a lane that never blocks may return true,
   /// and the result must be constant.
-  default boolean admitsGuests() {
+  default boolean runsOnCallerThread() {
     return false;
   }
 }

@@ -8,9 +8,9 @@ public final class LaneStuck extends RuntimeException {
     super("%s is not accepting work: it is stuck or has stopped".formatted(lane));
   }
 
-  /// @param taken whether the lane's mailbox accepted the event
-  public static void require(boolean taken, String lane) {
-    if (!taken) {
+  /// @param accepted whether the lane's mailbox accepted the event
+  public static void requireAccepted(boolean accepted, String lane) {
+    if (!accepted) {
       throw new LaneStuck(lane);
     }
   }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A lane with its thread and its mailbox.
 ///
-/// If [Lane#admitsGuests()] is true and the lane's thread sleeps, the thread that offers an event
+/// If [Lane#runsOnCallerThread()] is true and the lane's thread sleeps, the thread that offers an event
 /// runs the turn. An urgent event runs at once. An ordinary event waits until the caller has
 /// processed its current input, so that one turn handles the whole batch. The caller runs only one
 /// turn, and leaves remaining events to the lane's own thread.
@@ -16,7 +16,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   private final BoundedQueue<E> urgent;
   private final Clock clock;
   private final ThreadLanes.UncaughtFailure uncaught;
-  private final ThreadLanes.Afterwards afterwards;
+  private final ThreadLanes.Afterwards callerScheduler;
   private final String name;
   private final Baton baton = new Baton();
 
@@ -28,7 +28,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   private volatile long wakeAtNanos = Long.MAX_VALUE;
 
   /// Whether an event was ever deferred. Such a lane gets a last turn when it is stopped.
-  private volatile boolean defers;
+  private volatile boolean hasDeferred;
 
   private volatile boolean stopped;
   private volatile @Nullable Throwable failure;
@@ -39,22 +39,22 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
       Lanes.Bounds bounds,
       Clock clock,
       ThreadLanes.UncaughtFailure uncaught,
-      ThreadLanes.Afterwards afterwards) {
+      ThreadLanes.Afterwards callerScheduler) {
     this.bounds = bounds;
     this.ordinary = new BoundedQueue<>(bounds.waitingMax());
     this.urgent = new BoundedQueue<>(bounds.urgentMax());
     this.clock = clock;
     this.uncaught = uncaught;
-    this.afterwards = afterwards;
+    this.callerScheduler = callerScheduler;
     this.name = name;
   }
 
   @Override
-  public void start(Lane<E> made) {
-    lane = made;
-    Thread own = Thread.ofPlatform().name(name).daemon(true).unstarted(this::run);
-    thread = own;
-    own.start();
+  public void start(Lane<E> newLane) {
+    lane = newLane;
+    Thread laneThread = Thread.ofPlatform().name(name).daemon(true).unstarted(this::run);
+    thread = laneThread;
+    laneThread.start();
   }
 
   @Override
@@ -62,17 +62,17 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     if (!put(ordinary, event)) {
       return false;
     }
-    if (!lane.admitsGuests()) {
+    if (!lane.runsOnCallerThread()) {
       wake();
-    } else if (baton.promise() && !afterwards.run(this::redeem)) {
-      redeem();
+    } else if (baton.reserve() && !callerScheduler.trySchedule(this::runReservedTurn)) {
+      runReservedTurn();
     }
     return true;
   }
 
   @Override
   public boolean offerDeferred(E event) {
-    defers = true;
+    hasDeferred = true;
     if (!put(ordinary, event)) {
       return false;
     }
@@ -88,10 +88,10 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     if (!put(urgent, event)) {
       return false;
     }
-    if (!lane.admitsGuests()) {
+    if (!lane.runsOnCallerThread()) {
       wake();
-    } else if (baton.take()) {
-      guestTurn();
+    } else if (baton.tryAcquire()) {
+      runTurnOnCaller();
     }
     return true;
   }
@@ -115,12 +115,12 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
 
   /// Waits for the thread to exit, unless it is the calling thread. Returns early on an interrupt.
   void join() {
-    Thread own = thread;
-    if (own == null || Thread.currentThread().equals(own)) {
+    Thread laneThread = thread;
+    if (laneThread == null || Thread.currentThread().equals(laneThread)) {
       return;
     }
     try {
-      own.join();
+      laneThread.join();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -136,18 +136,18 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
   }
 
-  private void redeem() {
-    if (baton.redeem()) {
-      guestTurn();
+  private void runReservedTurn() {
+    if (baton.claimReserved()) {
+      runTurnOnCaller();
     }
   }
 
-  private void guestTurn() {
-    guarded(this::turn);
+  private void runTurnOnCaller() {
+    runOrStop(this::runTurn);
     boolean due = stopped || isSooner(lane.nextDeadlineNanos(), wakeAtNanos);
-    if (baton.giveBack()) {
+    if (baton.release()) {
       LockSupport.unpark(thread);
-    } else if (due || somethingWaits()) {
+    } else if (due || hasEvents()) {
       wake();
     }
   }
@@ -157,31 +157,31 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   }
 
   private void run() {
-    guarded(() -> {
+    runOrStop(() -> {
       while (!stopped) {
-        turn();
+        runTurn();
         sleepUntil(lane.nextDeadlineNanos());
       }
-      if (defers && failure == null) {
-        turn();
+      if (hasDeferred && failure == null) {
+        runTurn();
       }
     });
   }
 
-  private void guarded(Runnable turns) {
+  private void runOrStop(Runnable turns) {
     try {
       turns.run();
     } catch (Throwable thrown) {
       // Set before `stopped`, so that a thread whose offer is rejected sees the cause.
       failure = thrown;
       stopped = true;
-      uncaught.inLane(name, thrown);
+      uncaught.onFailure(name, thrown);
     }
   }
 
   /// Handles at most `turnMax` ordinary events, and checks for urgent ones before each. Urgent
   /// events are limited too, so that every turn ends.
-  private void turn() {
+  private void runTurn() {
     boolean worked = false;
     int ordinaryLeft = bounds.turnMax();
     int urgentLeft = bounds.urgentMax();
@@ -209,13 +209,13 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   }
 
   private void sleepUntil(long deadline) {
-    if (somethingWaits()) {
+    if (hasEvents()) {
       return;
     }
     wakeAtNanos = deadline;
-    baton.layDown();
+    baton.idle();
     // A producer that offers after this check finds the baton free, so no event is missed.
-    if (!stopped && !somethingWaits()) {
+    if (!stopped && !hasEvents()) {
       if (deadline == Long.MAX_VALUE) {
         LockSupport.park(this);
       } else {
@@ -227,7 +227,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
   }
 
-  private boolean somethingWaits() {
+  private boolean hasEvents() {
     return !ordinary.isEmpty() || !urgent.isEmpty();
   }
 }

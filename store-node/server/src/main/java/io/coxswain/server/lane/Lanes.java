@@ -11,9 +11,9 @@ public interface Lanes extends AutoCloseable {
   <E> Unstarted<E> mailbox(String name, Bounds bounds);
 
   /// Creates and starts a lane. The factory receives the lane's own mailbox.
-  default <E> Mailbox<E> open(String name, Bounds bounds, Factory<E> make) {
+  default <E> Mailbox<E> open(String name, Bounds bounds, Factory<E> factory) {
     Unstarted<E> mailbox = mailbox(name, bounds);
-    mailbox.start(make.make(mailbox));
+    mailbox.start(factory.create(mailbox));
     return mailbox;
   }
 
@@ -33,7 +33,7 @@ public interface Lanes extends AutoCloseable {
   ///
   /// @param <E> event type
   interface Factory<E> {
-    Lane<E> make(Mailbox<E> own);
+    Lane<E> create(Mailbox<E> own);
   }
 
   /// The limits of one lane.

@@ -14,7 +14,7 @@ public final class ThreadLanes implements Lanes {
   /// and the member cannot safely continue, so the handler must terminate the process.
   @FunctionalInterface
   public interface UncaughtFailure {
-    void inLane(String lane, Throwable failure);
+    void onFailure(String lane, Throwable failure);
   }
 
   /// Defers a task until the calling thread has processed its current input. An event loop runs the
@@ -25,18 +25,18 @@ public final class ThreadLanes implements Lanes {
     Afterwards NONE = _ -> false;
 
     /// Schedules `task` on the calling thread. Returns false if that thread cannot defer tasks.
-    boolean run(Runnable task);
+    boolean trySchedule(Runnable task);
   }
 
   private final Clock clock;
-  private final Afterwards afterwards;
+  private final Afterwards callerScheduler;
   private final UncaughtFailure uncaught;
   private final List<LaneThread<?>> threads = new ArrayList<>();
   private volatile boolean closed;
 
-  public ThreadLanes(Clock clock, UncaughtFailure uncaught, Afterwards afterwards) {
+  public ThreadLanes(Clock clock, UncaughtFailure uncaught, Afterwards callerScheduler) {
     this.clock = clock;
-    this.afterwards = afterwards;
+    this.callerScheduler = callerScheduler;
     this.uncaught = uncaught;
   }
 
@@ -45,20 +45,21 @@ public final class ThreadLanes implements Lanes {
     if (closed) {
       throw new IllegalStateException("lanes are closed, can't open " + name);
     }
-    LaneThread<E> lane = new LaneThread<>(name, bounds, clock, this::failed, afterwards);
+    LaneThread<E> lane =
+        new LaneThread<>(name, bounds, clock, this::reportFailure, callerScheduler);
     threads.add(lane);
     return lane;
   }
 
   /// Reports a lane's failure. [LaneStuck] is ignored during shutdown and after another lane has
   /// failed: it is then only a consequence, and the failed lane reports the cause.
-  private void failed(String lane, Throwable failure) {
-    if (!(failure instanceof LaneStuck) || !(closed || oneHasFailed())) {
-      uncaught.inLane(lane, failure);
+  private void reportFailure(String lane, Throwable failure) {
+    if (!(failure instanceof LaneStuck) || !(closed || anyLaneFailed())) {
+      uncaught.onFailure(lane, failure);
     }
   }
 
-  private synchronized boolean oneHasFailed() {
+  private synchronized boolean anyLaneFailed() {
     return threads.stream().anyMatch(LaneThread::hasFailed);
   }
 

@@ -39,14 +39,14 @@ public final class Launcher {
     Path jar = Path.of(System.getProperty("java.class.path"));
     List<String> command = new ArrayList<>();
     command.add(System.getProperty("java.home") + "/bin/java");
-    command.addAll(options(jar, memoryBytes >> 20, System.getenv()));
+    command.addAll(jvmOptions(jar, memoryBytes >> 20, System.getenv()));
     try {
-      command.addAll(program(jar, given));
+      command.addAll(programArguments(jar, given));
     } catch (FileNotFoundException noTools) {
       System.err.println(noTools.getMessage());
       System.exit(1);
     }
-    become(command);
+    exec(command);
   }
 
   /// Drops a leading program name. etcd's image has no entrypoint, so commands written for it start
@@ -60,8 +60,9 @@ public final class Launcher {
   /// What follows the JVM's options: the member's jar, or the class path and main class of the tools, and then the arguments.
   ///
   /// @throws FileNotFoundException if the arguments name a tool and the tools are not installed
-  static List<String> program(Path jar, List<String> arguments) throws FileNotFoundException {
-    List<String> words = new ArrayList<>();
+  static List<String> programArguments(Path jar, List<String> arguments)
+      throws FileNotFoundException {
+    List<String> argv = new ArrayList<>();
     if (!arguments.isEmpty() && TOOLS.contains(arguments.getFirst())) {
       Path tools = jar.resolveSibling("tools");
       String toolsJar = jar.toFile().getName().replace("-server-", "-tools-");
@@ -72,18 +73,18 @@ public final class Launcher {
                 .formatted(arguments.getFirst(), tools));
       }
       // The member's class path comes first, so that the AOT cache fits both.
-      words.addAll(List.of("-cp", jar + ":" + tools + "/*", "io.coxswain.tools.command.Commands"));
+      argv.addAll(List.of("-cp", jar + ":" + tools + "/*", "io.coxswain.tools.command.Commands"));
     } else {
-      words.addAll(List.of("-jar", jar.toString()));
+      argv.addAll(List.of("-jar", jar.toString()));
     }
-    words.addAll(arguments);
-    return words;
+    argv.addAll(arguments);
+    return argv;
   }
 
   /// The JVM's options, which are the same for a member and for a tool.
-  static List<String> options(Path jar, long memoryMib, Map<String, String> environment) {
+  static List<String> jvmOptions(Path jar, long memoryMib, Map<String, String> environment) {
     Path home = jar.resolve("../..").normalize();
-    MemoryPlan plan = MemoryPlan.forLimit(Math.min(memoryMib, wishedMib(environment)));
+    MemoryPlan plan = MemoryPlan.forLimit(Math.min(memoryMib, requestedMemoryMib(environment)));
     List<String> options = new ArrayList<>();
     options.add("@" + home.resolve("conf/java.options"));
     options.add("-Xmx" + mebibytes(plan.heapBytes()));
@@ -106,9 +107,9 @@ public final class Launcher {
     return options;
   }
 
-  private static long wishedMib(Map<String, String> environment) {
-    String wish = environment.getOrDefault("COXSWAIN_STORE_MEMORY_MIB", "");
-    return wish.matches("[0-9]{1,12}") ? Long.parseLong(wish) : Long.MAX_VALUE;
+  private static long requestedMemoryMib(Map<String, String> environment) {
+    String requested = environment.getOrDefault("COXSWAIN_STORE_MEMORY_MIB", "");
+    return requested.matches("[0-9]{1,12}") ? Long.parseLong(requested) : Long.MAX_VALUE;
   }
 
   private static String mebibytes(long bytes) {
@@ -117,11 +118,11 @@ public final class Launcher {
 
   /// Replaces this process using execv(3), which returns only on failure.
   @SuppressWarnings("restricted")
-  private static void become(List<String> command) throws Throwable {
+  private static void exec(List<String> command) throws Throwable {
     Arena arena = Arena.global();
-    MemorySegment words = arena.allocate(ADDRESS, command.size() + 1L); // argv is NULL-terminated.
+    MemorySegment argv = arena.allocate(ADDRESS, command.size() + 1L); // argv is NULL-terminated.
     for (int at = 0; at < command.size(); at++) {
-      words.setAtIndex(ADDRESS, at, arena.allocateFrom(command.get(at)));
+      argv.setAtIndex(ADDRESS, at, arena.allocateFrom(command.get(at)));
     }
     Linker linker = Linker.nativeLinker();
     var _ =
@@ -130,7 +131,7 @@ public final class Launcher {
                 .downcallHandle(
                     linker.defaultLookup().findOrThrow("execv"),
                     FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS))
-                .invokeExact(words.getAtIndex(ADDRESS, 0), words);
+                .invokeExact(argv.getAtIndex(ADDRESS, 0), argv);
     throw new IOException("could not start " + command.getFirst());
   }
 }

@@ -36,7 +36,7 @@ final class Checkpoints {
   /// Leadership counts as stable again when this term has lasted this many times as long as the recent ones.
   private static final int STABLE_TERMS = 8;
 
-  private final LeaseStore book;
+  private final LeaseStore leaseStore;
   private final LeaseAuthority authority;
   private final Clock clock;
   private final boolean enabled;
@@ -46,19 +46,19 @@ final class Checkpoints {
   /// lease with the same ID.
   private final Map<Long, Lease> marked = new HashMap<>();
 
-  private long beganNanos;
+  private long termStartNanos;
   private long recentTermNanos = Long.MAX_VALUE;
   private long roundAtNanos = Long.MAX_VALUE;
 
-  Checkpoints(LeaseStore book, LeaseAuthority authority, Clock clock, boolean enabled) {
-    this.book = book;
+  Checkpoints(LeaseStore leaseStore, LeaseAuthority authority, Clock clock, boolean enabled) {
+    this.leaseStore = leaseStore;
     this.authority = authority;
     this.clock = clock;
     this.enabled = enabled;
   }
 
   /// Returns the remaining TTL that a new leader assigns to a lease.
-  long startSeconds(Lease lease) {
+  long initialTtlSeconds(Lease lease) {
     long remaining = lease.remainingSeconds();
     if (remaining == 0) {
       return lease.ttlSeconds();
@@ -71,54 +71,55 @@ final class Checkpoints {
   }
 
   /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if that is unknown
-  void begin(long recentTermNanos) {
-    book.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::mark);
+  void promote(long recentTermNanos) {
+    leaseStore.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::mark);
     this.recentTermNanos = recentTermNanos;
-    beganNanos = clock.nanoTime();
-    schedule(beganNanos, book.size());
+    termStartNanos = clock.nanoTime();
+    schedule(termStartNanos, leaseStore.size());
   }
 
-  void end() {
+  void demote() {
     marked.clear();
     roundAtNanos = Long.MAX_VALUE;
   }
 
   /// When to call [#proposeDue] next; `Long.MAX_VALUE` = never.
-  long nextNanos() {
+  long nextDeadlineNanos() {
     return roundAtNanos;
   }
 
   private void schedule(long now, int leases) {
     long interval = enabled ? ROUND_NANOS : Long.MAX_VALUE;
     if (isUnstable(now)) {
-      long grown = (now - beganNanos) / ROUNDS_PER_TERM;
+      long grown = (now - termStartNanos) / ROUNDS_PER_TERM;
       interval = Math.min(interval, Math.max(Math.max(NANOS, grown), leases * NANOS_PER_LEASE));
     }
     roundAtNanos = interval == Long.MAX_VALUE ? interval : now + interval;
   }
 
   private boolean isUnstable(long now) {
-    return recentTermNanos != Long.MAX_VALUE && (now - beganNanos) / STABLE_TERMS < recentTermNanos;
+    return recentTermNanos != Long.MAX_VALUE
+        && (now - termStartNanos) / STABLE_TERMS < recentTermNanos;
   }
 
   /// Proposes checkpoints if a round is due. One that gets lost is proposed again in the next round.
   ///
-  /// @param timed the leases whose deadlines this leader has set
-  void proposeDue(long term, Collection<Lease> timed) {
+  /// @param tracked the leases whose deadlines this leader has set
+  void proposeDue(long term, Collection<Lease> tracked) {
     long now = clock.nanoTime();
     if (roundAtNanos == Long.MAX_VALUE || now - roundAtNanos < 0) {
       return;
     }
-    schedule(now, timed.size());
+    schedule(now, tracked.size());
     if (!isUnstable(now)) {
-      marked.values().removeIf(lease -> book.find(lease.id()) != lease);
+      marked.values().removeIf(lease -> leaseStore.find(lease.id()) != lease);
     }
     List<LeaseCheckpoint> due = new ArrayList<>();
-    for (Lease lease : timed) {
+    for (Lease lease : tracked) {
       long left = Math.ceilDiv(lease.deadlineNanos() - now, NANOS);
       if (lease.remainingSeconds() > 0 && marked.get(lease.id()) != lease) {
         due.add(checkpoint(lease, 0)); // clear the checkpoint of an earlier lease with this ID
-      } else if (left > 0 && isWorthWriting(lease, left, now)) {
+      } else if (left > 0 && needsCheckpoint(lease, left, now)) {
         mark(lease);
         due.add(checkpoint(lease, left));
       }
@@ -128,15 +129,15 @@ final class Checkpoints {
     }
   }
 
-  private boolean isWorthWriting(Lease lease, long leftSeconds, long now) {
+  private boolean needsCheckpoint(Lease lease, long leftSeconds, long now) {
     long written = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
-    long surplus = Math.min(written, Expiry.TTL_SECONDS_KEPT_MAX) - leftSeconds;
+    long surplus = Math.min(written, Expiry.TRACKED_TTL_SECONDS_MAX) - leftSeconds;
     boolean outlivesLeaders = isUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
     return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
   }
 
   /// Clears all checkpoints proposed so far for these leases. Usually there are none, and the
-  /// future is already complete. Call [#keep] if it fails.
+  /// future is already complete. Call [#markUncleared] if it fails.
   CompletableFuture<Void> clear(Collection<Lease> renewed) {
     List<LeaseCheckpoint> cleared = new ArrayList<>();
     for (Lease lease : renewed) {
@@ -150,7 +151,7 @@ final class Checkpoints {
   }
 
   /// Marks leases again after [#clear] has failed, because a checkpoint may still be in flight.
-  void keep(Collection<Lease> uncleared) {
+  void markUncleared(Collection<Lease> uncleared) {
     if (enabled || recentTermNanos != Long.MAX_VALUE) {
       uncleared.forEach(this::mark);
     }

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks lease deadlines on the leader and finds expired leases. It is inactive from [#end()]
-/// until the next [#begin]. Confined to the lessor's lane.
+/// Tracks lease deadlines on the leader and finds expired leases. It is inactive from [#demote()]
+/// until the next [#promote]. Confined to the lessor's lane.
 ///
 /// A priority queue holds one scheduled check per lease. A renewal updates only the lease's
 /// deadline, not the queue. A check that finds a later deadline is rescheduled.
@@ -38,20 +38,20 @@ final class Expiry {
   private static final long REVOCATION_NANOS = 25_000;
 
   /// TTLs are capped at about 95 years, so that deadlines in nanoseconds do not overflow.
-  static final long TTL_SECONDS_KEPT_MAX = 3_000_000_000L;
+  static final long TRACKED_TTL_SECONDS_MAX = 3_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;
 
-  private final LeaseStore book;
+  private final LeaseStore leaseStore;
   private final Clock clock;
   private final Pacing pacing;
 
   /// The delay before a revocation is proposed again, because a proposal can be lost.
   private final Supplier<Duration> retry;
 
-  private final Map<Long, Lease> kept = new HashMap<>();
+  private final Map<Long, Lease> tracked = new HashMap<>();
 
-  private final PriorityQueue<Look> looks = new PriorityQueue<>(Look.SOONEST_FIRST);
+  private final PriorityQueue<Look> checks = new PriorityQueue<>(Look.SOONEST_FIRST);
 
   /// The leases with an in-flight revocation, oldest proposal first.
   private final LinkedHashMap<Lease, Revocation> revoking = new LinkedHashMap<>();
@@ -59,36 +59,36 @@ final class Expiry {
   /// The total weight of the in-flight revocations.
   private long inFlight;
 
-  private final LongAdder found = new LongAdder();
-  private boolean keeping;
+  private final LongAdder expiredCount = new LongAdder();
+  private boolean tracking;
 
   /// Expired leases whose revocation is delayed by pacing, by owner. They can still be renewed.
   private final FairQueue<Lease> deferred = new FairQueue<>();
 
   private long deferredUntilNanos;
 
-  Expiry(LeaseStore book, Clock clock, Supplier<Duration> retry, Pacing pacing) {
+  Expiry(LeaseStore leaseStore, Clock clock, Supplier<Duration> retry, Pacing pacing) {
     this.pacing = pacing;
-    this.book = book;
+    this.leaseStore = leaseStore;
     this.clock = clock;
     this.retry = retry;
   }
 
   /// Starts tracking when this member becomes leader. Each lease expires after `seconds` plus the
   /// extension.
-  void begin(ToLongFunction<Lease> seconds, long extensionNanos) {
-    end();
-    keeping = true;
-    for (Lease lease : book.all()) {
-      keep(lease, nanos(seconds.applyAsLong(lease)) + extensionNanos);
+  void promote(ToLongFunction<Lease> seconds, long extensionNanos) {
+    demote();
+    tracking = true;
+    for (Lease lease : leaseStore.all()) {
+      track(lease, nanos(seconds.applyAsLong(lease)) + extensionNanos);
     }
   }
 
-  void end() {
-    keeping = false;
-    kept.clear();
-    looks.clear();
-    deferred.lines().clear();
+  void demote() {
+    tracking = false;
+    tracked.clear();
+    checks.clear();
+    deferred.holderQueues().clear();
     revoking.clear();
     inFlight = 0;
   }
@@ -96,22 +96,22 @@ final class Expiry {
   /// Updates the tracking of leases that were granted, revoked or checkpointed.
   ///
   /// @return the IDs of the revoked leases
-  List<Long> changed(List<Long> ids) {
-    List<Long> gone = new ArrayList<>();
+  List<Long> onLeasesChanged(List<Long> ids) {
+    List<Long> removed = new ArrayList<>();
     for (Long id : ids) {
-      Lease lease = book.find(id);
+      Lease lease = leaseStore.find(id);
       if (lease == null) {
-        gone.add(id);
-        forget(id);
+        removed.add(id);
+        untrack(id);
         continue;
       }
-      lease.see(clock.nanoTime());
-      if (keeping && kept.get(id) != lease) {
-        forget(id);
-        keep(lease, nanos(lease.ttlSeconds()));
+      lease.markSeen(clock.nanoTime());
+      if (tracking && tracked.get(id) != lease) {
+        untrack(id);
+        track(lease, nanos(lease.ttlSeconds()));
       }
     }
-    return gone;
+    return removed;
   }
 
   /// Extends the deadline to the full TTL after `fromNanos`. Never shortens it.
@@ -122,8 +122,8 @@ final class Expiry {
     }
   }
 
-  Collection<Lease> kept() {
-    return kept.values();
+  Collection<Lease> trackedLeases() {
+    return tracked.values();
   }
 
   /// Whether the lease has expired and its revocation is in flight. It cannot be renewed then.
@@ -137,11 +137,11 @@ final class Expiry {
     List<Long> expired = new ArrayList<>();
     while (!revoking.isEmpty() && revoking.firstEntry().getValue().retryNanos() - now <= 0) {
       Lease late = revoking.firstEntry().getKey();
-      settle(late);
+      clearRevocation(late);
       revoke(late, now, expired);
     }
-    while (canLook() && looks.element().atNanos() - now <= 0) {
-      Lease lease = looks.remove().lease();
+    while (canCheckMore() && checks.element().atNanos() - now <= 0) {
+      Lease lease = checks.remove().lease();
       if (lease.deadlineNanos() - now <= 0 && pacing.isPacing()) {
         deferred.add(ownerOf(lease), lease);
       } else {
@@ -149,7 +149,7 @@ final class Expiry {
       }
     }
     for (Lease lease = nextDeferred(); lease != null; lease = nextDeferred()) {
-      deferred.served(ownerOf(lease), lease);
+      deferred.markServed(ownerOf(lease), lease);
       expireIfDue(lease, now, expired);
     }
     deferredUntilNanos = now + Pacing.RETRY_NANOS;
@@ -158,9 +158,9 @@ final class Expiry {
 
   private @Nullable Lease nextDeferred() {
     if (inFlight < (pacing.isPacing() ? PACED_IN_FLIGHT_MAX : IN_FLIGHT_MAX)) {
-      for (SequencedSet<Lease> line : deferred.lines()) {
-        if (!pacing.mustWait(ownerOf(line.getFirst()), Work.LEASE_EXPIRY)) {
-          return line.getFirst();
+      for (SequencedSet<Lease> queue : deferred.holderQueues()) {
+        if (!pacing.mustWait(ownerOf(queue.getFirst()), Work.LEASE_EXPIRY)) {
+          return queue.getFirst();
         }
       }
     }
@@ -172,9 +172,9 @@ final class Expiry {
       return;
     }
     if (lease.deadlineNanos() - now > 0) {
-      looks.add(new Look(lease, lease.deadlineNanos()));
+      checks.add(new Look(lease, lease.deadlineNanos()));
     } else {
-      found.increment();
+      expiredCount.increment();
       pacing.charge(
           ownerOf(lease), Work.LEASE_EXPIRY, REVOCATION_NANOS * (1 + lease.keys().size()));
       revoke(lease, now, expired);
@@ -186,40 +186,42 @@ final class Expiry {
   }
 
   /// Returns the number of leases that have expired since startup. Thread-safe.
-  long found() {
-    return found.sum();
+  long expiredCount() {
+    return expiredCount.sum();
   }
 
   /// Returns the time of the next [#takeExpired()] call; `Long.MAX_VALUE` if none is scheduled.
-  long nextNanos() {
-    long next = nextLookOrRetryNanos();
+  long nextDeadlineNanos() {
+    long next = nextCheckOrRetryNanos();
     return !deferred.isEmpty() && (next == Long.MAX_VALUE || deferredUntilNanos - next < 0)
         ? deferredUntilNanos
         : next;
   }
 
-  private long nextLookOrRetryNanos() {
+  private long nextCheckOrRetryNanos() {
     if (revoking.isEmpty()) {
-      return canLook() ? looks.element().atNanos() : Long.MAX_VALUE;
+      return canCheckMore() ? checks.element().atNanos() : Long.MAX_VALUE;
     }
     long retry = revoking.firstEntry().getValue().retryNanos();
-    return canLook() && looks.element().atNanos() - retry < 0 ? looks.element().atNanos() : retry;
+    return canCheckMore() && checks.element().atNanos() - retry < 0
+        ? checks.element().atNanos()
+        : retry;
   }
 
-  private boolean canLook() {
-    return inFlight < IN_FLIGHT_MAX && !looks.isEmpty();
+  private boolean canCheckMore() {
+    return inFlight < IN_FLIGHT_MAX && !checks.isEmpty();
   }
 
-  private void keep(Lease lease, long forNanos) {
+  private void track(Lease lease, long forNanos) {
     lease.setDeadlineNanos(clock.nanoTime() + forNanos);
-    kept.put(lease.id(), lease);
-    looks.add(new Look(lease, lease.deadlineNanos()));
+    tracked.put(lease.id(), lease);
+    checks.add(new Look(lease, lease.deadlineNanos()));
   }
 
-  private void forget(long id) {
-    Lease gone = kept.remove(id);
-    if (gone != null) {
-      settle(gone);
+  private void untrack(long id) {
+    Lease removed = tracked.remove(id);
+    if (removed != null) {
+      clearRevocation(removed);
     }
   }
 
@@ -231,18 +233,18 @@ final class Expiry {
   }
 
   /// Removes the lease's in-flight revocation, if it has one.
-  private void settle(Lease lease) {
+  private void clearRevocation(Lease lease) {
     Revocation ended = revoking.remove(lease);
     inFlight -= ended == null ? 0 : ended.weight();
   }
 
   /// Compares by identity, because the ID of a revoked lease can be reused for a new lease.
   private boolean isCurrent(Lease lease) {
-    return kept.get(lease.id()) == lease;
+    return tracked.get(lease.id()) == lease;
   }
 
   private static long nanos(long ttlSeconds) {
-    return Math.min(ttlSeconds, TTL_SECONDS_KEPT_MAX) * NANOS;
+    return Math.min(ttlSeconds, TRACKED_TTL_SECONDS_MAX) * NANOS;
   }
 
   /// A proposal to revoke a lease.

@@ -13,7 +13,7 @@ public interface LeaseAuthority {
   ///
   /// Without this check, a leader that was paused could renew leases that its successor has revoked
   /// (etcd #15247).
-  CompletableFuture<Void> confirmLead();
+  CompletableFuture<Void> confirmLeadership();
 
   /// Proposes one `LeaseRevokeRequest` per lease. The proposals are dropped unless this member
   /// leads `term`. They are never forwarded, because a new leader has extended the leases. There is

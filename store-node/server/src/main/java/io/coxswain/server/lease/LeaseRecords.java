@@ -16,7 +16,7 @@ import java.util.Optional;
 /// | id, 8 bytes big-endian | TTL and remaining seconds, 8 bytes each; followed by the owner's name from feature level 2 on |
 /// | id, 8 bytes big-endian, then a key (never empty) | empty; the key is attached to the lease |
 public final class LeaseRecords {
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] EMPTY = new byte[0];
 
   /// Attachments beyond this number are removed with one range deletion. A range deletion slows
   /// later reads slightly, but many single deletions use much memory.
@@ -42,8 +42,8 @@ public final class LeaseRecords {
     batch.delete(Family.LEASE, keyOf(lease.id()));
     int single = 0;
     long bytes = 0;
-    for (ByteString held : lease.keys()) {
-      byte[] key = keyOf(lease.id(), held);
+    for (ByteString attachedKey : lease.keys()) {
+      byte[] key = keyOf(lease.id(), attachedKey);
       bytes += key.length;
       if (++single > DELETED_SINGLY_MAX || bytes > DELETED_SINGLY_BYTES_MAX) {
         byte[] last = keyOf(lease.id(), lease.keys().last());
@@ -54,22 +54,22 @@ public final class LeaseRecords {
     }
   }
 
-  static void putHeld(StateStore.Batch batch, long leaseId, ByteString held) {
-    batch.put(Family.LEASE, keyOf(leaseId, held), NOTHING);
+  static void putAttachment(StateStore.Batch batch, long leaseId, ByteString attachedKey) {
+    batch.put(Family.LEASE, keyOf(leaseId, attachedKey), EMPTY);
   }
 
   /// Attaches a key again, unless the store lacks its lease, as after a restore of an inconsistent
   /// snapshot.
   public static void reattach(
-      StateStore.View view, StateStore.Batch batch, long leaseId, ByteString held)
+      StateStore.View view, StateStore.Batch batch, long leaseId, ByteString attachedKey)
       throws IOException {
     if (view.get(Family.LEASE, keyOf(leaseId)) != null) {
-      putHeld(batch, leaseId, held);
+      putAttachment(batch, leaseId, attachedKey);
     }
   }
 
-  static void deleteHeld(StateStore.Batch batch, long leaseId, ByteString held) {
-    batch.delete(Family.LEASE, keyOf(leaseId, held));
+  static void deleteAttachment(StateStore.Batch batch, long leaseId, ByteString attachedKey) {
+    batch.delete(Family.LEASE, keyOf(leaseId, attachedKey));
   }
 
   /// Converts a record to its value in etcd's `lease` bucket, which uses the same key. Returns
@@ -97,7 +97,7 @@ public final class LeaseRecords {
     return key.length == Long.BYTES;
   }
 
-  static ByteString heldOf(byte[] key) {
+  static ByteString attachedKeyOf(byte[] key) {
     return ByteString.copyFrom(key, Long.BYTES, key.length - Long.BYTES);
   }
 
@@ -114,10 +114,10 @@ public final class LeaseRecords {
     return ByteBuffer.allocate(Long.BYTES).putLong(leaseId).array();
   }
 
-  private static byte[] keyOf(long leaseId, ByteString held) {
-    byte[] key = new byte[Long.BYTES + held.size()];
+  private static byte[] keyOf(long leaseId, ByteString attachedKey) {
+    byte[] key = new byte[Long.BYTES + attachedKey.size()];
     ByteBuffer.wrap(key).putLong(leaseId);
-    held.copyTo(key, Long.BYTES);
+    attachedKey.copyTo(key, Long.BYTES);
     return key;
   }
 }

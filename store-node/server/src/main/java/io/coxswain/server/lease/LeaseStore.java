@@ -41,7 +41,7 @@ public final class LeaseStore {
   static final long LEASE_BYTES = 300;
 
   /// The memory overhead of an attached key.
-  static final long HELD_KEY_BYTES = 110;
+  static final long ATTACHED_KEY_BYTES = 110;
 
   private final Listener listener;
   private final MemoryPlan memory;
@@ -53,7 +53,7 @@ public final class LeaseStore {
   /// the number of existing and recently revoked leases.
   private final Set<Long> changed = ConcurrentHashMap.newKeySet();
 
-  private boolean unannounced;
+  private boolean notificationPending;
 
   /// @param memory computes the heap size of a key
   public LeaseStore(Listener listener, MemoryPlan memory) {
@@ -73,10 +73,10 @@ public final class LeaseStore {
           loaded.put(id, LeaseRecords.leaseOf(key, cursor.value()));
           loadedBytes += LEASE_BYTES;
         } else {
-          ByteString held = LeaseRecords.heldOf(key);
+          ByteString attachedKey = LeaseRecords.attachedKeyOf(key);
           requireNonNull(loaded.get(id), "a key is attached to a lease that is not stored")
-              .attach(held);
-          loadedBytes += bytesOf(held);
+              .attach(attachedKey);
+          loadedBytes += bytesOf(attachedKey);
         }
       }
     } catch (IOException broken) {
@@ -101,7 +101,7 @@ public final class LeaseStore {
   }
 
   /// Returns the approximate memory of the leases and their attached keys. Thread-safe.
-  public long bytes() {
+  public long memoryBytes() {
     return bytes.get();
   }
 
@@ -117,7 +117,7 @@ public final class LeaseStore {
     bytes.addAndGet(LEASE_BYTES);
     owners.add(lease.owner());
     LeaseRecords.putLease(batch, lease);
-    note(id);
+    markChanged(id);
   }
 
   /// Returns a copy of a lease's keys, in the order in which a revocation deletes them.
@@ -139,7 +139,7 @@ public final class LeaseStore {
       owners.remove(lease.owner());
       LeaseRecords.deleteLease(batch, lease);
       bytes.addAndGet(-LEASE_BYTES - lease.keys().stream().mapToLong(this::bytesOf).sum());
-      note(id);
+      markChanged(id);
     }
   }
 
@@ -149,7 +149,7 @@ public final class LeaseStore {
     if (lease != null) {
       lease.setRemainingSeconds(remainingSeconds);
       LeaseRecords.putLease(batch, lease);
-      note(id);
+      markChanged(id);
     }
   }
 
@@ -157,27 +157,27 @@ public final class LeaseStore {
   ///
   /// @param from the previous lease, which may have been revoked; 0 for none
   /// @param to the new lease, which must exist; 0 for none
-  public void move(StateStore.Batch batch, ByteString key, long from, long to) {
+  public void moveKey(StateStore.Batch batch, ByteString key, long from, long to) {
     if (from == to) {
       return;
     }
     Lease old = leases.get(from);
     if (old != null && old.detach(key)) {
       bytes.addAndGet(-bytesOf(key));
-      LeaseRecords.deleteHeld(batch, from, key);
+      LeaseRecords.deleteAttachment(batch, from, key);
     }
     if (to != 0) {
       requireNonNull(leases.get(to), "a key is put under a lease that does not exist")
           .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer())); // avoid retaining the entry
       bytes.addAndGet(bytesOf(key));
-      LeaseRecords.putHeld(batch, to, key);
+      LeaseRecords.putAttachment(batch, to, key);
     }
   }
 
   /// Notifies the listener if leases have changed. Call it after the batch is published.
-  public void announce() {
-    if (unannounced) {
-      unannounced = false;
+  public void notifyListener() {
+    if (notificationPending) {
+      notificationPending = false;
       listener.leasesChanged();
     }
   }
@@ -198,12 +198,12 @@ public final class LeaseStore {
     return leases.values();
   }
 
-  private long bytesOf(ByteString held) {
-    return memory.onHeap(held.size()) + HELD_KEY_BYTES;
+  private long bytesOf(ByteString attachedKey) {
+    return memory.heapFootprint(attachedKey.size()) + ATTACHED_KEY_BYTES;
   }
 
-  private void note(long id) {
+  private void markChanged(long id) {
     changed.add(id);
-    unannounced = true;
+    notificationPending = true;
   }
 }

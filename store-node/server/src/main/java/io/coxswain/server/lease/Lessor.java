@@ -50,10 +50,10 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   /// The limit on requests that wait for a leadership confirmation, and separately on renewals that
   /// wait for a revocation.
-  static final int QUESTIONS_MAX = 65_536;
+  static final int PENDING_REQUESTS_MAX = 65_536;
 
-  private final Mailbox<Event> own;
-  private final LeaseStore book;
+  private final Mailbox<Event> mailbox;
+  private final LeaseStore leaseStore;
   private final LeaseAuthority authority;
   private final Clock clock;
   private final Expiry expiry;
@@ -64,7 +64,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   private long term;
 
   /// A batch of requests, and the leadership confirmation that started after they arrived.
-  private record Round(List<Question> questions, CompletableFuture<Void> confirmed) {}
+  private record Round(List<Question> requests, CompletableFuture<Void> confirmed) {}
 
   /// The in-flight rounds, oldest first. They overlap, so that a request waits for only one round
   /// trip. They finish in order, because a round relies on earlier rounds to clear checkpoints.
@@ -77,42 +77,42 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   /// Renewals that arrived after their lease's revocation was proposed. They complete with TTL 0
   /// once it is applied.
-  private final Map<Long, List<Question.Renew>> revoked = new HashMap<>();
+  private final Map<Long, List<Question.Renew>> lateRenewals = new HashMap<>();
 
-  private int late;
+  private int lateRenewalCount;
 
   /// @param revocationRetry how long to wait for a revocation before it is proposed again
   /// @param checkpointing see [Checkpoints]
   public Lessor(
-      Mailbox<Event> own,
-      LeaseStore book,
+      Mailbox<Event> mailbox,
+      LeaseStore leaseStore,
       LeaseAuthority authority,
       Clock clock,
       Supplier<Duration> revocationRetry,
       boolean checkpointing,
       Pacing pacing) {
-    this.own = own;
-    this.book = book;
+    this.mailbox = mailbox;
+    this.leaseStore = leaseStore;
     this.authority = authority;
     this.clock = clock;
-    this.expiry = new Expiry(book, clock, revocationRetry, pacing);
-    this.checkpoints = new Checkpoints(book, authority, clock, checkpointing);
+    this.expiry = new Expiry(leaseStore, clock, revocationRetry, pacing);
+    this.checkpoints = new Checkpoints(leaseStore, authority, clock, checkpointing);
   }
 
   /// Renews a lease and returns its TTL in seconds, or 0 for an unknown lease. Fails with
   /// `RequestFailed` if this member is not the leader or too many requests are pending.
   /// Thread-safe.
   public CompletableFuture<Long> renew(long id) {
-    Question.Renew question = new Question.Renew(id, clock.nanoTime(), new CompletableFuture<>());
-    ask(question);
-    return question.answer();
+    Question.Renew request = new Question.Renew(id, clock.nanoTime(), new CompletableFuture<>());
+    submit(request);
+    return request.response();
   }
 
   /// Returns the remaining TTL, or empty for an unknown lease. Fails like [#renew]. Thread-safe.
-  public CompletableFuture<Optional<TimeToLive>> inspect(long id) {
-    Question.Inspect question = new Question.Inspect(id, new CompletableFuture<>());
-    ask(question);
-    return question.answer();
+  public CompletableFuture<Optional<TimeToLive>> timeToLive(long id) {
+    Question.Inspect request = new Question.Inspect(id, new CompletableFuture<>());
+    submit(request);
+    return request.response();
   }
 
   /// Returns the number of successful renewals since startup. Thread-safe.
@@ -122,14 +122,14 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   /// Returns the number of leases that this member has expired since startup. Thread-safe.
   public long expirations() {
-    return expiry.found();
+    return expiry.expiredCount();
   }
 
   /// Returns all lease IDs, sorted by deadline. Only the leader's order is accurate. Thread-safe.
   public List<Long> list() {
     record Due(long id, long inNanos) {}
     long now = clock.nanoTime();
-    return book.all().stream()
+    return leaseStore.all().stream()
         .map(lease -> new Due(lease.id(), lease.deadlineNanos() - now))
         .sorted(Comparator.comparingLong(Due::inNanos).thenComparingLong(Due::id))
         .map(Due::id)
@@ -140,55 +140,55 @@ public final class Lessor implements Lane<Lessor.Event> {
   public void on(Event event) {
     switch (event) {
       case Event.Led(long newTerm, long extensionNanos, long recentTermNanos) -> {
-        depose();
+        demote();
         term = newTerm;
-        expiry.begin(checkpoints::startSeconds, extensionNanos);
-        checkpoints.begin(recentTermNanos);
+        expiry.promote(checkpoints::initialTtlSeconds, extensionNanos);
+        checkpoints.promote(recentTermNanos);
       }
-      case Event.Deposed _ -> depose();
+      case Event.Deposed _ -> demote();
       case Event.Look _ -> {}
-      case Event.Asked(Question question) -> accept(question);
+      case Event.Asked(Question request) -> accept(request);
     }
   }
 
   @Override
   public void endOfTurn() {
-    lookAtChanges();
+    processLeaseChanges();
     while (!rounds.isEmpty() && rounds.element().confirmed().isDone()) {
       failureOf(rounds.element().confirmed())
-          .ifPresentOrElse(this::failRounds, () -> takeOldestRound().forEach(this::answer));
+          .ifPresentOrElse(this::failRounds, () -> takeOldestRound().forEach(this::respond));
     }
     if (!waiting.isEmpty()) {
       List<Question> inRound = waiting;
       waiting = new ArrayList<>();
       CompletableFuture<Void> round =
-          checkpoints.clear(renewed(inRound)).thenCompose(_ -> authority.confirmLead());
+          checkpoints.clear(leasesToRenew(inRound)).thenCompose(_ -> authority.confirmLeadership());
       rounds.add(new Round(inRound, round));
       // Store the original future. The one that whenComplete returns completes only after the
       // callback, so the woken lane could find it incomplete.
-      var _ = round.whenComplete((_, _) -> look());
+      var _ = round.whenComplete((_, _) -> wake());
     }
   }
 
   private List<Question> takeOldestRound() {
-    List<Question> questions = rounds.remove().questions();
-    unconfirmed -= questions.size();
-    return questions;
+    List<Question> requests = rounds.remove().requests();
+    unconfirmed -= requests.size();
+    return requests;
   }
 
   /// The oldest round has failed. Later rounds fail with it, because the checkpoints that it should have cleared may remain.
   private void failRounds(WireError error) {
     while (!rounds.isEmpty()) {
       List<Question> failed = takeOldestRound();
-      checkpoints.keep(renewed(failed));
-      failed.forEach(question -> question.fail(error));
+      checkpoints.markUncleared(leasesToRenew(failed));
+      failed.forEach(request -> request.fail(error));
     }
   }
 
   @Override
   public long nextDeadlineNanos() {
-    long expires = expiry.nextNanos();
-    long checkpoint = checkpoints.nextNanos();
+    long expires = expiry.nextDeadlineNanos();
+    long checkpoint = checkpoints.nextDeadlineNanos();
     boolean expiresFirst =
         checkpoint == Long.MAX_VALUE || (expires != Long.MAX_VALUE && expires - checkpoint < 0);
     return expiresFirst ? expires : checkpoint;
@@ -196,18 +196,18 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   @Override
   public void onDeadline() {
-    lookAtChanges();
+    processLeaseChanges();
     List<Long> expired = expiry.takeExpired();
     if (!expired.isEmpty()) {
       authority.proposeRevocations(term, expired);
     }
-    checkpoints.proposeDue(term, expiry.kept());
+    checkpoints.proposeDue(term, expiry.trackedLeases());
   }
 
-  private List<Lease> renewed(List<Question> questions) {
-    return questions.stream()
+  private List<Lease> leasesToRenew(List<Question> requests) {
+    return requests.stream()
         .filter(Question.Renew.class::isInstance)
-        .flatMap(renewal -> Stream.ofNullable(book.find(renewal.id())))
+        .flatMap(renewal -> Stream.ofNullable(leaseStore.find(renewal.id())))
         .distinct()
         .toList();
   }
@@ -222,25 +222,25 @@ public final class Lessor implements Lane<Lessor.Event> {
             : WireError.NOT_LEADER);
   }
 
-  private void look() {
-    own.offer(new Event.Look()); // a full mailbox wakes the lane anyway
+  private void wake() {
+    mailbox.offer(new Event.Look()); // a full mailbox wakes the lane anyway
   }
 
-  private void ask(Question question) {
-    if (!own.offer(new Event.Asked(question))) {
-      question.fail(WireError.TOO_MANY_REQUESTS);
+  private void submit(Question request) {
+    if (!mailbox.offer(new Event.Asked(request))) {
+      request.fail(WireError.TOO_MANY_REQUESTS);
     }
   }
 
-  private void accept(Question question) {
+  private void accept(Question request) {
     if (term == 0) {
-      question.fail(WireError.NOT_LEADER);
-    } else if (unconfirmed >= QUESTIONS_MAX) {
-      question.fail(WireError.TOO_MANY_REQUESTS);
+      request.fail(WireError.NOT_LEADER);
+    } else if (unconfirmed >= PENDING_REQUESTS_MAX) {
+      request.fail(WireError.TOO_MANY_REQUESTS);
     } else {
-      waiting.add(question);
+      waiting.add(request);
       unconfirmed++;
-      if (question instanceof Question.Renew renewal) {
+      if (request instanceof Question.Renew renewal) {
         // Renew before the confirmation, so that the lease cannot expire during the round.
         // Extending a lease is always safe.
         renewIfAlive(renewal);
@@ -248,30 +248,30 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
-  private void answer(Question question) {
-    switch (question) {
-      case Question.Renew renewal -> answer(renewal);
-      case Question.Inspect inspection -> inspection.answer().complete(answerOf(inspection));
+  private void respond(Question request) {
+    switch (request) {
+      case Question.Renew renewal -> respond(renewal);
+      case Question.Inspect inspection -> inspection.response().complete(timeToLiveOf(inspection));
     }
   }
 
-  private void answer(Question.Renew renewal) {
-    Lease lease = book.find(renewal.id());
+  private void respond(Question.Renew renewal) {
+    Lease lease = leaseStore.find(renewal.id());
     if (lease == null) {
-      renewal.answer().complete(0L);
+      renewal.response().complete(0L);
     } else if (renewIfAlive(renewal)) {
       renewals.increment();
-      renewal.answer().complete(lease.ttlSeconds());
-    } else if (late >= QUESTIONS_MAX) {
+      renewal.response().complete(lease.ttlSeconds());
+    } else if (lateRenewalCount >= PENDING_REQUESTS_MAX) {
       renewal.fail(WireError.TOO_MANY_REQUESTS);
     } else {
-      revoked.computeIfAbsent(renewal.id(), _ -> new ArrayList<>()).add(renewal);
-      late++;
+      lateRenewals.computeIfAbsent(renewal.id(), _ -> new ArrayList<>()).add(renewal);
+      lateRenewalCount++;
     }
   }
 
-  private Optional<TimeToLive> answerOf(Question.Inspect inspection) {
-    Lease lease = book.find(inspection.id());
+  private Optional<TimeToLive> timeToLiveOf(Question.Inspect inspection) {
+    Lease lease = leaseStore.find(inspection.id());
     if (lease == null) {
       return Optional.empty();
     }
@@ -280,37 +280,37 @@ public final class Lessor implements Lane<Lessor.Event> {
   }
 
   private boolean renewIfAlive(Question.Renew renewal) {
-    Lease lease = book.find(renewal.id());
+    Lease lease = leaseStore.find(renewal.id());
     if (lease == null || expiry.isRevoking(lease)) {
       return false;
     }
-    expiry.renew(lease, renewal.askedNanos());
+    expiry.renew(lease, renewal.receivedNanos());
     return true;
   }
 
-  private void lookAtChanges() {
-    for (Long gone : expiry.changed(book.takeChanged())) {
-      List<Question.Renew> renewals = revoked.remove(gone);
+  private void processLeaseChanges() {
+    for (Long revokedId : expiry.onLeasesChanged(leaseStore.takeChanged())) {
+      List<Question.Renew> renewals = lateRenewals.remove(revokedId);
       if (renewals != null) {
-        late -= renewals.size();
-        renewals.forEach(renewal -> renewal.answer().complete(0L));
+        lateRenewalCount -= renewals.size();
+        renewals.forEach(renewal -> renewal.response().complete(0L));
       }
     }
   }
 
-  private void depose() {
+  private void demote() {
     term = 0;
-    expiry.end();
-    checkpoints.end();
+    expiry.demote();
+    checkpoints.demote();
     List<Question> unanswered = new ArrayList<>();
-    rounds.forEach(round -> unanswered.addAll(round.questions()));
+    rounds.forEach(round -> unanswered.addAll(round.requests()));
     unanswered.addAll(waiting);
-    revoked.values().forEach(unanswered::addAll);
+    lateRenewals.values().forEach(unanswered::addAll);
     rounds.clear();
     unconfirmed = 0;
     waiting = new ArrayList<>();
-    revoked.clear();
-    late = 0;
-    unanswered.forEach(question -> question.fail(WireError.NOT_LEADER));
+    lateRenewals.clear();
+    lateRenewalCount = 0;
+    unanswered.forEach(request -> request.fail(WireError.NOT_LEADER));
   }
 }

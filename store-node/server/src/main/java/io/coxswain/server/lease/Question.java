@@ -11,21 +11,21 @@ sealed interface Question {
   long id();
 
   /// Completes the request with an error.
-  void fail(WireError why);
+  void fail(WireError error);
 
-  /// @param askedNanos the arrival time of the request, from which the new TTL counts
-  /// @param answer the TTL in seconds; 0 for an unknown lease
-  record Renew(long id, long askedNanos, CompletableFuture<Long> answer) implements Question {
+  /// @param receivedNanos the arrival time of the request, from which the new TTL counts
+  /// @param response the TTL in seconds; 0 for an unknown lease
+  record Renew(long id, long receivedNanos, CompletableFuture<Long> response) implements Question {
     @Override
-    public void fail(WireError why) {
-      answer.completeExceptionally(new RequestFailed(why));
+    public void fail(WireError error) {
+      response.completeExceptionally(new RequestFailed(error));
     }
   }
 
-  record Inspect(long id, CompletableFuture<Optional<TimeToLive>> answer) implements Question {
+  record Inspect(long id, CompletableFuture<Optional<TimeToLive>> response) implements Question {
     @Override
-    public void fail(WireError why) {
-      answer.completeExceptionally(new RequestFailed(why));
+    public void fail(WireError error) {
+      response.completeExceptionally(new RequestFailed(error));
     }
   }
 }

@@ -35,7 +35,7 @@ public record ConfigChangeContext(
 
   /// Returns the context of an entry that adds an initial member. The name is left empty until the
   /// member publishes it, so a name proves that the member has started.
-  public static ConfigChangeContext ofGenesis(long memberId, List<String> peerUrls) {
+  public static ConfigChangeContext ofInitialMember(long memberId, List<String> peerUrls) {
     return new ConfigChangeContext(memberId, peerUrls, false, "", false, 0, 0);
   }
 
@@ -78,12 +78,12 @@ public record ConfigChangeContext(
     JsonNode root = parse(bytes);
     return new ConfigChangeContext(
         memberId,
-        texts(root, "peerURLs"),
+        readStrings(root, "peerURLs"),
         root.path("isLearner").asBoolean(false),
         root.path("name").asText(""),
         root.path("isPromote").asBoolean(false),
-        unsigned(root, PROPOSER),
-        unsigned(root, REQUEST_ID));
+        readUnsigned(root, PROPOSER),
+        readUnsigned(root, REQUEST_ID));
   }
 
   static JsonNode parse(Bytes bytes) {
@@ -94,7 +94,7 @@ public record ConfigChangeContext(
     }
   }
 
-  static List<String> texts(JsonNode root, String field) {
+  static List<String> readStrings(JsonNode root, String field) {
     List<String> texts = new ArrayList<>();
     root.path(field).forEach(text -> texts.add(text.asText()));
     return texts;
@@ -106,7 +106,7 @@ public record ConfigChangeContext(
     json.writeNumber(new BigInteger(Long.toUnsignedString(value)));
   }
 
-  private static long unsigned(JsonNode root, String field) {
+  private static long readUnsigned(JsonNode root, String field) {
     return root.path(field).bigIntegerValue().longValue();
   }
 }

@@ -32,8 +32,8 @@ public final class EtcdMembership {
     return new Member(
         id,
         root.path("name").asText(""),
-        ConfigChangeContext.texts(root, "peerURLs"),
-        ConfigChangeContext.texts(root, "clientURLs"),
+        ConfigChangeContext.readStrings(root, "peerURLs"),
+        ConfigChangeContext.readStrings(root, "clientURLs"),
         root.path("isLearner").asBoolean(false));
   }
 
@@ -43,10 +43,10 @@ public final class EtcdMembership {
   /// @param snapshot the membership at the WAL's last snapshot record
   /// @param changes the applied changes after that record, of which etcd may have rejected some
   /// @throws IllegalArgumentException if the list lacks a member
-  public static MemberList corrected(
+  public static MemberList correct(
       MemberList stored, ConfState snapshot, List<ConfChange> changes) {
     for (long id : Iterables.concat(snapshot.voters(), snapshot.learners())) {
-      if (!stored.contains(id) && !has(changes, id, ConfChange.Kind.REMOVE)) {
+      if (!stored.contains(id) && !hasChange(changes, id, ConfChange.Kind.REMOVE)) {
         throw new IllegalArgumentException(
             "its database does not list the member %x".formatted(id));
       }
@@ -54,15 +54,15 @@ public final class EtcdMembership {
     List<Member> members = new ArrayList<>();
     for (Member member : stored.members()) {
       long id = member.id();
-      boolean voter = snapshot.isVoter(id) || has(changes, id, ConfChange.Kind.ADD_VOTER);
-      if (voter || snapshot.isLearner(id) || has(changes, id, ConfChange.Kind.ADD_LEARNER)) {
+      boolean voter = snapshot.isVoter(id) || hasChange(changes, id, ConfChange.Kind.ADD_VOTER);
+      if (voter || snapshot.isLearner(id) || hasChange(changes, id, ConfChange.Kind.ADD_LEARNER)) {
         members.add(new Member(id, member.name(), member.peerUrls(), member.clientUrls(), !voter));
       }
     }
     return new MemberList(stored.index(), members, stored.removedIds());
   }
 
-  private static boolean has(List<ConfChange> changes, long id, ConfChange.Kind kind) {
+  private static boolean hasChange(List<ConfChange> changes, long id, ConfChange.Kind kind) {
     return changes.stream().anyMatch(change -> change.memberId() == id && change.kind() == kind);
   }
 
@@ -86,15 +86,15 @@ public final class EtcdMembership {
       case ADD_VOTER -> context.promote() ? learners.contains(id) : isNew(context);
       case ADD_LEARNER -> isNew(context) && learners.size() < learnersMax;
       case REMOVE -> list.contains(id);
-      case UPDATE -> list.contains(id) && hasOwnUrls(context);
+      case UPDATE -> list.contains(id) && hasUniqueUrls(context);
     };
   }
 
   private boolean isNew(ConfigChangeContext context) {
-    return !list.contains(context.memberId()) && hasOwnUrls(context);
+    return !list.contains(context.memberId()) && hasUniqueUrls(context);
   }
 
-  private boolean hasOwnUrls(ConfigChangeContext context) {
+  private boolean hasUniqueUrls(ConfigChangeContext context) {
     return list.members().stream()
         .filter(member -> member.id() != context.memberId())
         .allMatch(member -> Collections.disjoint(member.peerUrls(), context.peerUrls()));

@@ -16,36 +16,36 @@ public final class MemberIds {
   private MemberIds() {}
 
   /// Computes the ID of an initial member from its peer URLs and the cluster token.
-  public static long ofGenesisMember(List<URI> peerUrls, String clusterToken) {
-    return firstEightBytes(joined(peerUrls) + clusterToken);
+  public static long ofInitialMember(List<URI> peerUrls, String clusterToken) {
+    return sha1Prefix(concatSorted(peerUrls) + clusterToken);
   }
 
   /// Computes the ID of a member that is added to a running cluster, from its peer URLs and the
   /// current Unix time. The time gives a reused address a new ID.
   public static long ofAddedMember(List<URI> peerUrls, long wallSeconds) {
-    return firstEightBytes(joined(peerUrls) + wallSeconds);
+    return sha1Prefix(concatSorted(peerUrls) + wallSeconds);
   }
 
   /// Computes the cluster ID from the IDs of the initial members.
   public static long ofCluster(Collection<Long> memberIds) {
     ByteBuffer bytes = ByteBuffer.allocate(memberIds.size() * Long.BYTES);
     memberIds.stream().sorted(Long::compareUnsigned).forEach(bytes::putLong);
-    return firstEightBytes(bytes.array());
+    return sha1Prefix(bytes.array());
   }
 
-  private static String joined(List<URI> peerUrls) {
+  private static String concatSorted(List<URI> peerUrls) {
     return String.join("", peerUrls.stream().map(URI::toString).sorted().toList());
   }
 
-  private static long firstEightBytes(String text) {
-    return firstEightBytes(text.getBytes(StandardCharsets.UTF_8));
+  private static long sha1Prefix(String text) {
+    return sha1Prefix(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static long firstEightBytes(byte[] bytes) {
+  private static long sha1Prefix(byte[] bytes) {
     try {
       return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes)).getLong();
-    } catch (NoSuchAlgorithmException everyJavaHasIt) {
-      throw new IllegalStateException(everyJavaHasIt);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// The replicated member list. It is immutable, so each change returns a new list. A cluster starts
 /// with an empty list, and its first log entries add the initial members.
 ///
-/// The state machine calls [#after] for every committed membership change and [#published] for
+/// The state machine calls [#after] for every committed membership change and [#withAttributes] for
 /// every `ClusterMemberAttrSetRequest`, and stores [#encode()] in the batch of the same index.
 ///
 /// @param index the log index of the last change that took effect; 0 if none did
@@ -45,25 +45,27 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     ConfigChangeContext context = ConfigChangeContext.decode(change.memberId(), change.context());
     return switch (change.kind()) {
       case ADD_VOTER ->
-          before.isLearner(change.memberId()) ? promoted(context, index) : added(context, index);
-      case ADD_LEARNER -> added(context, index);
-      case REMOVE -> removed(change.memberId(), index);
-      case UPDATE -> updated(context, index);
+          before.isLearner(change.memberId())
+              ? withPromoted(context, index)
+              : withAdded(context, index);
+      case ADD_LEARNER -> withAdded(context, index);
+      case REMOVE -> withRemoved(change.memberId(), index);
+      case UPDATE -> withPeerUrls(context, index);
     };
   }
 
   /// Returns the list with a member's published attributes. An unknown member is ignored.
-  public MemberList published(long memberId, Attributes attributes) {
-    return replaced(
+  public MemberList withAttributes(long memberId, Attributes attributes) {
+    return withReplaced(
         index,
         memberId,
-        was ->
+        old ->
             new Member(
-                was.id(),
+                old.id(),
                 attributes.getName(),
-                was.peerUrls(),
+                old.peerUrls(),
                 attributes.getClientUrlsList(),
-                was.learner(),
+                old.learner(),
                 attributes.getCoxswainSite()));
   }
 
@@ -147,48 +149,48 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
         site);
   }
 
-  private MemberList added(ConfigChangeContext context, long at) {
+  private MemberList withAdded(ConfigChangeContext context, long changeIndex) {
     List<Member> next = new ArrayList<>(members);
     next.removeIf(member -> member.id() == context.memberId());
     next.add(
         new Member(
             context.memberId(), context.name(), context.peerUrls(), List.of(), context.learner()));
-    return new MemberList(at, next, removedIds);
+    return new MemberList(changeIndex, next, removedIds);
   }
 
-  private MemberList promoted(ConfigChangeContext context, long at) {
-    return replaced(
-        at,
+  private MemberList withPromoted(ConfigChangeContext context, long changeIndex) {
+    return withReplaced(
+        changeIndex,
         context.memberId(),
-        was ->
-            new Member(was.id(), was.name(), was.peerUrls(), was.clientUrls(), false, was.site()));
+        old ->
+            new Member(old.id(), old.name(), old.peerUrls(), old.clientUrls(), false, old.site()));
   }
 
-  private MemberList updated(ConfigChangeContext context, long at) {
-    return replaced(
-        at,
+  private MemberList withPeerUrls(ConfigChangeContext context, long changeIndex) {
+    return withReplaced(
+        changeIndex,
         context.memberId(),
-        was ->
+        old ->
             new Member(
-                was.id(),
-                was.name(),
+                old.id(),
+                old.name(),
                 context.peerUrls(),
-                was.clientUrls(),
-                was.learner(),
-                was.site()));
+                old.clientUrls(),
+                old.learner(),
+                old.site()));
   }
 
-  private MemberList removed(long memberId, long at) {
-    Set<Long> gone = new TreeSet<>(removedIds);
-    gone.add(memberId);
+  private MemberList withRemoved(long memberId, long changeIndex) {
+    Set<Long> removed = new TreeSet<>(removedIds);
+    removed.add(memberId);
     return new MemberList(
-        at, members.stream().filter(member -> member.id() != memberId).toList(), gone);
+        changeIndex, members.stream().filter(member -> member.id() != memberId).toList(), removed);
   }
 
-  private MemberList replaced(
-      long at, long memberId, java.util.function.UnaryOperator<Member> change) {
+  private MemberList withReplaced(
+      long changeIndex, long memberId, java.util.function.UnaryOperator<Member> change) {
     return new MemberList(
-        at,
+        changeIndex,
         members.stream()
             .map(member -> member.id() == memberId ? change.apply(member) : member)
             .toList(),

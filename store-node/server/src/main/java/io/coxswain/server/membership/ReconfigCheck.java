@@ -59,7 +59,7 @@ public final class ReconfigCheck {
   /// @param wallSeconds the current Unix time, from which a new member's ID is derived
   public record Proposer(long memberId, long requestId, long wallSeconds) {}
 
-  public Verdict judge(Change change, OptionalLong expectedIndex, Proposer proposer) {
+  public Verdict check(Change change, OptionalLong expectedIndex, Proposer proposer) {
     if (status.role() != RoleKind.LEADER) {
       return new Verdict.Denied(status.leader() == 0 ? WireError.NO_LEADER : WireError.NOT_LEADER);
     }
@@ -71,15 +71,17 @@ public final class ReconfigCheck {
       return new Verdict.Outdated(members.index());
     }
     return switch (change) {
-      case Change.Add(List<String> peerUrls, boolean learner) -> add(peerUrls, learner, proposer);
-      case Change.Promote(long id) -> promote(id, proposer);
-      case Change.Remove(long id) -> remove(id, proposer);
-      case Change.UpdatePeerUrls(long id, List<String> peerUrls) -> update(id, peerUrls, proposer);
+      case Change.Add(List<String> peerUrls, boolean learner) ->
+          checkAdd(peerUrls, learner, proposer);
+      case Change.Promote(long id) -> checkPromote(id, proposer);
+      case Change.Remove(long id) -> checkRemove(id, proposer);
+      case Change.UpdatePeerUrls(long id, List<String> peerUrls) ->
+          checkUpdate(id, peerUrls, proposer);
     };
   }
 
-  private Verdict add(List<String> peerUrls, boolean learner, Proposer proposer) {
-    if (anotherHolds(peerUrls, 0)) {
+  private Verdict checkAdd(List<String> peerUrls, boolean learner, Proposer proposer) {
+    if (isPeerUrlTaken(peerUrls, 0)) {
       return new Verdict.Denied(WireError.PEER_URL_EXIST);
     }
     long id =
@@ -88,7 +90,7 @@ public final class ReconfigCheck {
     if (members.contains(id) || members.isRemoved(id)) {
       return new Verdict.Denied(WireError.MEMBER_EXIST);
     }
-    if (strict && !learner && !enoughStarted(voters(), 1)) {
+    if (strict && !learner && !hasStartedQuorum(voters(), 1)) {
       return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
     }
     // The new member counts as unhealthy until it has joined. A single voter is exempt, or its
@@ -106,7 +108,7 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  private Verdict promote(long id, Proposer proposer) {
+  private Verdict checkPromote(long id, Proposer proposer) {
     Optional<Member> member = find(id);
     if (member.isEmpty()) {
       return new Verdict.Denied(WireError.MEMBER_NOT_FOUND);
@@ -119,7 +121,7 @@ public final class ReconfigCheck {
       return new Verdict.Denied(WireError.LEARNER_NOT_READY);
     }
     int voters = voters().size();
-    if (strict && !enoughStarted(voters(), 1, 1)) {
+    if (strict && !hasStartedQuorum(voters(), 1, 1)) {
       return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
     }
     if (strict && voters > 1 && healthyVoters() < Quorum.of(voters + 1)) {
@@ -134,14 +136,14 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  private Verdict remove(long id, Proposer proposer) {
+  private Verdict checkRemove(long id, Proposer proposer) {
     Optional<Member> member = find(id);
     if (member.isEmpty()) {
       return new Verdict.Denied(WireError.MEMBER_NOT_FOUND);
     }
     if (!member.get().learner()) {
       List<Member> others = voters().stream().filter(voter -> voter.id() != id).toList();
-      if (others.isEmpty() || (strict && !enoughStarted(others, 0))) {
+      if (others.isEmpty() || (strict && !hasStartedQuorum(others, 0))) {
         return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
       }
       int healthyAfter = healthyVoters() - (isHealthy(id) ? 1 : 0);
@@ -158,11 +160,11 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  private Verdict update(long id, List<String> peerUrls, Proposer proposer) {
+  private Verdict checkUpdate(long id, List<String> peerUrls, Proposer proposer) {
     if (find(id).isEmpty()) {
       return new Verdict.Denied(WireError.MEMBER_NOT_FOUND);
     }
-    if (anotherHolds(peerUrls, id)) {
+    if (isPeerUrlTaken(peerUrls, id)) {
       return new Verdict.Denied(WireError.PEER_URL_EXIST);
     }
     return new Verdict.Allowed(
@@ -176,15 +178,15 @@ public final class ReconfigCheck {
 
   /// Whether a quorum of the future voters has started, which means published its name. Growing
   /// from one voter to two is always allowed, or a single member could never grow.
-  private static boolean enoughStarted(List<Member> voters, int joining, int joiningStarted) {
+  private static boolean hasStartedQuorum(List<Member> voters, int joining, int joiningStarted) {
     long started =
         joiningStarted + voters.stream().filter(voter -> !voter.name().isEmpty()).count();
     int after = voters.size() + joining;
     return (started == 1 && after == 2) || started >= Quorum.of(after);
   }
 
-  private static boolean enoughStarted(List<Member> voters, int joining) {
-    return enoughStarted(voters, joining, 0);
+  private static boolean hasStartedQuorum(List<Member> voters, int joining) {
+    return hasStartedQuorum(voters, joining, 0);
   }
 
   private int healthyVoters() {
@@ -197,7 +199,7 @@ public final class ReconfigCheck {
         || (progress != null && progress.recentlyActive() && longConnected.contains(id));
   }
 
-  private boolean anotherHolds(List<String> peerUrls, long self) {
+  private boolean isPeerUrlTaken(List<String> peerUrls, long self) {
     return members.members().stream()
         .filter(member -> member.id() != self)
         .anyMatch(member -> member.peerUrls().stream().anyMatch(peerUrls::contains));

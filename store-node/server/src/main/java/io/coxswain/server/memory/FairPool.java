@@ -67,7 +67,7 @@ public final class FairPool {
         long growth = wanted - size;
         long missing = Math.min(growth, holdings.total() + growth - limit);
         if (missing > 0) {
-          evicted = takeFromLargest(missing, holdings.heldBy(holder) + growth);
+          evicted = reclaimFromLargest(missing, holdings.heldBy(holder) + growth);
           rejected += Math.max(1, evicted.size());
           if (evicted.isEmpty()) {
             return false;
@@ -94,7 +94,7 @@ public final class FairPool {
 
   /// Releases the newest reservations of holders that have more than `level`, until `missing` is
   /// freed. Releases nothing if they cannot cover it.
-  private List<Reservation> takeFromLargest(long missing, long level) {
+  private List<Reservation> reclaimFromLargest(long missing, long level) {
     List<Reservation> taken = new ArrayList<>();
     long freed = 0;
     while (freed < missing) {

@@ -11,46 +11,46 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <T> a waiting item
 public final class FairQueue<T> {
-  private final LinkedHashMap<Holder, SequencedSet<T>> lines = new LinkedHashMap<>();
+  private final LinkedHashMap<Holder, SequencedSet<T>> holderQueues = new LinkedHashMap<>();
 
   /// Adds an item unless it is already waiting.
   public void add(Holder holder, T item) {
-    lines.computeIfAbsent(holder, _ -> new LinkedHashSet<>()).add(item);
+    holderQueues.computeIfAbsent(holder, _ -> new LinkedHashSet<>()).add(item);
   }
 
   /// Removes an item, if present. Its holder keeps its turn.
   public void remove(Holder holder, T item) {
-    SequencedSet<T> line = lines.get(holder);
-    if (line != null && line.remove(item) && line.isEmpty()) {
-      lines.remove(holder);
+    SequencedSet<T> queue = holderQueues.get(holder);
+    if (queue != null && queue.remove(item) && queue.isEmpty()) {
+      holderQueues.remove(holder);
     }
   }
 
   /// Removes an item, and moves its holder behind all others.
-  public void served(Holder holder, T item) {
+  public void markServed(Holder holder, T item) {
     remove(holder, item);
-    SequencedSet<T> line = lines.get(holder);
-    if (line != null) {
-      lines.putLast(holder, line);
+    SequencedSet<T> queue = holderQueues.get(holder);
+    if (queue != null) {
+      holderQueues.putLast(holder, queue);
     }
   }
 
   /// The oldest item of the holder whose turn it is, or null if the queue is empty.
   public @Nullable T peek() {
-    return lines.isEmpty() ? null : lines.firstEntry().getValue().getFirst();
+    return holderQueues.isEmpty() ? null : holderQueues.firstEntry().getValue().getFirst();
   }
 
   /// Returns a view of the non-empty per-holder queues in round-robin order, each with its oldest
   /// item first.
-  public Collection<SequencedSet<T>> lines() {
-    return lines.values();
+  public Collection<SequencedSet<T>> holderQueues() {
+    return holderQueues.values();
   }
 
   public Stream<T> stream() {
-    return lines.values().stream().flatMap(Collection::stream);
+    return holderQueues.values().stream().flatMap(Collection::stream);
   }
 
   public boolean isEmpty() {
-    return lines.isEmpty();
+    return holderQueues.isEmpty();
   }
 }

@@ -41,8 +41,8 @@ public final class Ledger {
   ///
   /// @param bytes 0 or more
   /// @return false, without reserving anything, if the share would be exceeded
-  public boolean tryTake(Share share, long bytes) {
-    check(bytes);
+  public boolean tryReserve(Share share, long bytes) {
+    requireNonNegative(bytes);
     long bound = bytesMax(share);
     Account account = account(share);
     AtomicLong taken = account.taken();
@@ -58,8 +58,8 @@ public final class Ledger {
   /// Reserves bytes that are already allocated, even if they exceed the share.
   ///
   /// @param bytes 0 or more
-  public void take(Share share, long bytes) {
-    check(bytes);
+  public void reserve(Share share, long bytes) {
+    requireNonNegative(bytes);
     Account account = account(share);
     account.notePeak(account.taken().addAndGet(bytes));
   }
@@ -68,8 +68,8 @@ public final class Ledger {
   ///
   /// @param bytes 0 or more
   /// @throws IllegalStateException if more is released than was reserved
-  public void giveBack(Share share, long bytes) {
-    check(bytes);
+  public void release(Share share, long bytes) {
+    requireNonNegative(bytes);
     AtomicLong taken = account(share).taken();
     long left = taken.addAndGet(-bytes);
     if (left < 0) {
@@ -81,8 +81,8 @@ public final class Ledger {
   }
 
   /// Sets the usage of a share whose single owner keeps its own count. It may exceed the limit.
-  public void hold(Share share, long bytes) {
-    check(bytes);
+  public void setUsed(Share share, long bytes) {
+    requireNonNegative(bytes);
     Account account = account(share);
     account.taken().set(bytes);
     account.notePeak(bytes);
@@ -91,23 +91,23 @@ public final class Ledger {
   /// Makes the ledger read a share's usage from a component that already tracks it.
   ///
   /// @param bytes must be cheap and callable from any thread
-  public void measure(Share share, LongSupplier bytes) {
+  public void measureWith(Share share, LongSupplier bytes) {
     measured.put(share, bytes);
   }
 
   /// Returns the bytes currently in use.
-  public long taken(Share share) {
+  public long used(Share share) {
     LongSupplier known = measured.get(share);
     return known == null ? account(share).taken().get() : known.getAsLong();
   }
 
-  /// Returns the highest usage so far, or the current usage for a share registered with [#measure].
+  /// Returns the highest usage so far, or the current usage for a share registered with [#measureWith].
   public long peak(Share share) {
-    return Math.max(account(share).peak().get(), taken(share));
+    return Math.max(account(share).peak().get(), used(share));
   }
 
   public boolean isFull(Share share) {
-    return taken(share) >= bytesMax(share);
+    return used(share) >= bytesMax(share);
   }
 
   public long bytesMax(Share share) {
@@ -118,7 +118,7 @@ public final class Ledger {
     return Objects.requireNonNull(accounts.get(share));
   }
 
-  private static void check(long bytes) {
+  private static void requireNonNegative(long bytes) {
     if (bytes < 0) {
       throw new IllegalArgumentException("bytes must be >= 0, were " + bytes);
     }

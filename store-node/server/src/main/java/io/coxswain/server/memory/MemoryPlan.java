@@ -35,7 +35,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
 
   /// The overhead of an array whose size depends on a request: its header, and the numbers stored
   /// with a key.
-  private static final long AROUND_AN_ARRAY = 128;
+  private static final long ARRAY_OVERHEAD_BYTES = 128;
 
   /// Larger caches give no measurable benefit.
   private static final long CACHES_MAX = 32 * MIB;
@@ -108,24 +108,24 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
 
   /// Returns the budget for incoming requests.
   public long requestBytes() {
-    return inTransit();
+    return inTransitBytes();
   }
 
   /// Returns the limit for requests whose calls are still open. It is not an additional share:
   /// under ordinary load, the same bytes count in the request share or the log tail. Only
   /// long-lived calls use the quarter of the heap that is left for the garbage collector.
   public long openRequestBytes() {
-    return inTransit() * 3 / 2;
+    return inTransitBytes() * 3 / 2;
   }
 
   /// Returns the budget for outgoing responses.
-  public long answerBytes() {
-    return inTransit();
+  public long responseBytes() {
+    return inTransitBytes();
   }
 
   /// Returns the budget for watchers and their undelivered events.
   public long watchBytes() {
-    return inTransit();
+    return inTransitBytes();
   }
 
   /// Returns the cache budget: half for recently used values, and half for the latest revisions for
@@ -138,14 +138,14 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// of its own (a humongous allocation).
   ///
   /// @param length the array's length in bytes
-  public long onHeap(long length) {
-    long whole = length + AROUND_AN_ARRAY;
+  public long heapFootprint(long length) {
+    long whole = length + ARRAY_OVERHEAD_BYTES;
     return whole < REGION_BYTES / 2 ? length : Math.ceilDiv(whole, REGION_BYTES) * REGION_BYTES;
   }
 
   /// Data in transit must fit both the heap and the socket buffers. Requests, responses and watches
   /// each get a quarter of the buffers, and the last quarter is for peers.
-  private long inTransit() {
+  private long inTransitBytes() {
     return Math.min(heapBytes / 16, directBytes / 4);
   }
 }

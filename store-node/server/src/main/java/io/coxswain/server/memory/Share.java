@@ -28,7 +28,7 @@ public enum Share {
       case KEY_INDEX -> plan.keyIndexBytes();
       case LOG_TAIL -> plan.logTailBytes();
       case REQUESTS -> plan.requestBytes();
-      case ANSWERS -> plan.answerBytes();
+      case ANSWERS -> plan.responseBytes();
       case WATCHES -> plan.watchBytes();
       case CACHES -> plan.cacheBytes();
     };

@@ -43,7 +43,7 @@ public final class Metrics implements AutoCloseable {
 
   /// A source of values that is evaluated at each scrape.
   private interface Sample {
-    void tell(BiConsumer<Double, String[]> scrape);
+    void collect(BiConsumer<Double, String[]> scrape);
   }
 
   /// A monotonic counter.
@@ -56,7 +56,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /// Returns the counter for these label values, which the caller increments.
-  public synchronized Count count(MetricFamily metric, String... labelValues) {
+  public synchronized Count counter(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     return switch (metric.type()) {
       case COUNTER -> {
@@ -64,12 +64,12 @@ public final class Metrics implements AutoCloseable {
             counters.computeIfAbsent(metric, this::registerCounter).labelValues(labelValues);
         yield point::inc;
       }
-      case COUNTER_WITHOUT_SUFFIX -> unsuffixed.count(metric, List.of(labelValues));
+      case COUNTER_WITHOUT_SUFFIX -> unsuffixed.counter(metric, List.of(labelValues));
       default -> throw wrongType(metric, "counted");
     };
   }
 
-  /// Returns the sum, over all label values, of a counter created by [#count].
+  /// Returns the sum, over all label values, of a counter created by [#counter].
   public synchronized long total(MetricFamily metric) {
     Counter counter = counters.get(metric);
     return counter == null
@@ -81,29 +81,31 @@ public final class Metrics implements AutoCloseable {
 
   /// Registers a callback that supplies a gauge or counter value at each scrape. Call it once for
   /// each set of label values.
-  public synchronized void compute(MetricFamily metric, DoubleSupplier now, String... labelValues) {
+  public synchronized void registerCallback(
+      MetricFamily metric, DoubleSupplier supplier, String... labelValues) {
     checkLabels(metric, labelValues);
     List<String> labels = List.of(labelValues);
-    computeEach(metric, () -> Map.of(labels, now.getAsDouble()));
+    registerMultiCallback(metric, () -> Map.of(labels, supplier.getAsDouble()));
   }
 
-  /// Like [#compute], for label values that change over time. The callback returns all samples,
+  /// Like [#registerCallback], for label values that change over time. The callback returns all samples,
   /// keyed by their label values.
-  public synchronized void computeEach(
-      MetricFamily metric, Supplier<Map<List<String>, Double>> now) {
+  public synchronized void registerMultiCallback(
+      MetricFamily metric, Supplier<Map<List<String>, Double>> supplier) {
     if (metric.type() == MetricType.COUNTER_WITHOUT_SUFFIX) {
-      unsuffixed.compute(metric, now);
+      unsuffixed.registerCallback(metric, supplier);
       return;
     }
     List<Sample> samples = computed.computeIfAbsent(metric, this::registerComputed);
     samples.add(scrape ->
-        now.get()
+        supplier
+            .get()
             .forEach(
                 (labelValues, value) -> scrape.accept(value, labelValues.toArray(String[]::new))));
   }
 
   /// Returns a histogram's observer, which takes values in the unit at the end of the metric name.
-  public synchronized DoubleConsumer observe(MetricFamily metric, String... labelValues) {
+  public synchronized DoubleConsumer histogram(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     if (!metric.type().isHistogram()) {
       throw wrongType(metric, "observed");
@@ -165,14 +167,14 @@ public final class Metrics implements AutoCloseable {
               .name(metric.familyName())
               .help(metric.help())
               .labelNames(labelNames(metric))
-              .callback(callback -> samples.forEach(sample -> sample.tell(callback::call)))
+              .callback(callback -> samples.forEach(sample -> sample.collect(callback::call)))
               .register(registry);
       case GAUGE ->
           GaugeWithCallback.builder()
               .name(metric.familyName())
               .help(metric.help())
               .labelNames(labelNames(metric))
-              .callback(callback -> samples.forEach(sample -> sample.tell(callback::call)))
+              .callback(callback -> samples.forEach(sample -> sample.collect(callback::call)))
               .register(registry);
       default -> throw wrongType(metric, "computed");
     }

@@ -21,30 +21,32 @@ final class ProcessFigures {
 
   void bindTo(Metrics metrics) {
     var runtime = ManagementFactory.getRuntimeMXBean();
-    metrics.compute(Metric.PROCESS_START, () -> runtime.getStartTime() / MILLIS_PER_SECOND);
+    metrics.registerCallback(
+        Metric.PROCESS_START, () -> runtime.getStartTime() / MILLIS_PER_SECOND);
     if (ManagementFactory.getOperatingSystemMXBean()
         instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
-      metrics.compute(
+      metrics.registerCallback(
           Metric.PROCESS_CPU, () -> Math.max(0, unix.getProcessCpuTime()) / NANOS_PER_SECOND);
-      metrics.compute(Metric.PROCESS_FDS, unix::getOpenFileDescriptorCount);
-      metrics.compute(Metric.PROCESS_FDS_MAX, unix::getMaxFileDescriptorCount);
-      metrics.compute(Metric.FDS_USED, unix::getOpenFileDescriptorCount);
-      metrics.compute(Metric.FDS_LIMIT, unix::getMaxFileDescriptorCount);
+      metrics.registerCallback(Metric.PROCESS_FDS, unix::getOpenFileDescriptorCount);
+      metrics.registerCallback(Metric.PROCESS_FDS_MAX, unix::getMaxFileDescriptorCount);
+      metrics.registerCallback(Metric.FDS_USED, unix::getOpenFileDescriptorCount);
+      metrics.registerCallback(Metric.FDS_LIMIT, unix::getMaxFileDescriptorCount);
     }
-    bindTold(metrics, Metric.PROCESS_VIRTUAL_MAX, ProcessFigures::addressSpaceMax);
-    bindTold(metrics, Metric.PROCESS_RECEIVED, () -> octets("InOctets"));
-    bindTold(metrics, Metric.PROCESS_SENT, () -> octets("OutOctets"));
+    bindIfAvailable(metrics, Metric.PROCESS_VIRTUAL_MAX, ProcessFigures::addressSpaceMax);
+    bindIfAvailable(metrics, Metric.PROCESS_RECEIVED, () -> octets("InOctets"));
+    bindIfAvailable(metrics, Metric.PROCESS_SENT, () -> octets("OutOctets"));
     bindKib(metrics, Metric.PROCESS_RESIDENT, "VmRSS:");
     bindKib(metrics, Metric.PROCESS_VIRTUAL, "VmSize:");
   }
 
   private static void bindKib(Metrics metrics, Metric metric, String field) {
-    bindTold(metrics, metric, () -> bytesOf(field));
+    bindIfAvailable(metrics, metric, () -> bytesOf(field));
   }
 
-  private static void bindTold(Metrics metrics, Metric metric, Supplier<OptionalDouble> told) {
-    if (told.get().isPresent()) {
-      metrics.compute(metric, () -> told.get().orElse(Double.NaN));
+  private static void bindIfAvailable(
+      Metrics metrics, Metric metric, Supplier<OptionalDouble> source) {
+    if (source.get().isPresent()) {
+      metrics.registerCallback(metric, () -> source.get().orElse(Double.NaN));
     }
   }
 

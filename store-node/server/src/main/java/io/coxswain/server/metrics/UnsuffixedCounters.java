@@ -24,15 +24,15 @@ final class UnsuffixedCounters {
   private final Map<MetricFamily, List<Supplier<Map<List<String>, Double>>>> computed =
       Collections.synchronizedMap(new HashMap<>());
 
-  Count count(MetricFamily metric, List<String> labelValues) {
+  Count counter(MetricFamily metric, List<String> labelValues) {
     return counted
             .computeIfAbsent(metric, _ -> new ConcurrentHashMap<>())
             .computeIfAbsent(List.copyOf(labelValues), _ -> new LongAdder())
         ::add;
   }
 
-  void compute(MetricFamily metric, Supplier<Map<List<String>, Double>> now) {
-    computed.computeIfAbsent(metric, _ -> new CopyOnWriteArrayList<>()).add(now);
+  void registerCallback(MetricFamily metric, Supplier<Map<List<String>, Double>> supplier) {
+    computed.computeIfAbsent(metric, _ -> new CopyOnWriteArrayList<>()).add(supplier);
   }
 
   void write(OutputStream out) throws IOException {
@@ -41,11 +41,13 @@ final class UnsuffixedCounters {
       StringBuilder samples = new StringBuilder();
       counted
           .getOrDefault(metric, new ConcurrentHashMap<>())
-          .forEach((labels, sum) -> sample(samples, metric, labels, sum.doubleValue()));
+          .forEach((labels, sum) -> appendSample(samples, metric, labels, sum.doubleValue()));
       computed
           .getOrDefault(metric, List.of())
-          .forEach(
-              now -> now.get().forEach((labels, value) -> sample(samples, metric, labels, value)));
+          .forEach(supplier ->
+              supplier
+                  .get()
+                  .forEach((labels, value) -> appendSample(samples, metric, labels, value)));
       if (!samples.isEmpty()) {
         text.append("# HELP %s %s\n".formatted(metric.familyName(), metric.help()))
             .append("# TYPE %s counter\n".formatted(metric.familyName()))
@@ -55,21 +57,21 @@ final class UnsuffixedCounters {
     out.write(text.toString().getBytes(UTF_8));
   }
 
-  private static void sample(
+  private static void appendSample(
       StringBuilder into, MetricFamily metric, List<String> labelValues, double value) {
     into.append(metric.familyName());
     if (!labelValues.isEmpty()) {
       List<String> labels =
           IntStream.range(0, labelValues.size())
               .mapToObj(
-                  i -> "%s=\"%s\"".formatted(metric.labels().get(i), escaped(labelValues.get(i))))
+                  i -> "%s=\"%s\"".formatted(metric.labels().get(i), escape(labelValues.get(i))))
               .toList();
       into.append('{').append(String.join(",", labels)).append('}');
     }
     into.append(' ').append(value).append('\n');
   }
 
-  private static String escaped(String labelValue) {
+  private static String escape(String labelValue) {
     return labelValue.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 }

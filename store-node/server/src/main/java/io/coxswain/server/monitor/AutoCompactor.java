@@ -23,17 +23,17 @@ import org.slf4j.LoggerFactory;
 public final class AutoCompactor implements Lane<AutoCompactor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
 
-  private final Mailbox<Event> own;
+  private final Mailbox<Event> mailbox;
   private final Context member;
   private final Clock clock;
   private Optional<CompactionSchedule> schedule;
-  private long lookAtNanos;
+  private long nextCheckNanos;
   private boolean compacting;
 
   /// The events of this lane.
   public sealed interface Event {
     /// Changes the compaction mode.
-    record Configure(CompactionMode wanted) implements Event {}
+    record Configure(CompactionMode mode) implements Event {}
 
     /// A compaction has ended.
     ///
@@ -44,49 +44,49 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
   /// The compactor's dependencies.
   ///
   /// @param revision supplies the store's current revision
-  public record Context(BooleanSupplier leads, LongSupplier revision, Proposals proposals) {}
+  public record Context(BooleanSupplier isLeader, LongSupplier revision, Proposals proposals) {}
 
-  public AutoCompactor(Mailbox<Event> own, Context member, CompactionMode wanted, Clock clock) {
-    this.own = own;
+  public AutoCompactor(Mailbox<Event> mailbox, Context member, CompactionMode mode, Clock clock) {
+    this.mailbox = mailbox;
     this.member = member;
     this.clock = clock;
-    this.schedule = begin(wanted);
+    this.schedule = startSchedule(mode);
   }
 
-  private Optional<CompactionSchedule> begin(CompactionMode wanted) {
+  private Optional<CompactionSchedule> startSchedule(CompactionMode mode) {
     long now = clock.nanoTime();
     Optional<CompactionSchedule> begun =
-        CompactionSchedule.of(wanted, now, member.revision().getAsLong());
-    lookAtNanos = now + begun.map(CompactionSchedule::intervalNanos).orElse(0L);
+        CompactionSchedule.of(mode, now, member.revision().getAsLong());
+    nextCheckNanos = now + begun.map(CompactionSchedule::intervalNanos).orElse(0L);
     return begun;
   }
 
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Configure(CompactionMode wanted) -> schedule = begin(wanted);
+      case Event.Configure(CompactionMode mode) -> schedule = startSchedule(mode);
       case Event.Ended(long revision, Optional<Throwable> failure) -> {
         compacting = false;
-        ended(revision, failure.orElse(null));
+        onCompactionEnded(revision, failure.orElse(null));
       }
     }
   }
 
   @Override
   public long nextDeadlineNanos() {
-    return schedule.isPresent() ? lookAtNanos : Long.MAX_VALUE;
+    return schedule.isPresent() ? nextCheckNanos : Long.MAX_VALUE;
   }
 
   @Override
   public void onDeadline() {
-    schedule.ifPresent(this::look);
+    schedule.ifPresent(this::check);
   }
 
-  private void look(CompactionSchedule by) {
+  private void check(CompactionSchedule current) {
     long now = clock.nanoTime();
-    lookAtNanos = now + by.intervalNanos();
-    boolean mayCompact = member.leads().getAsBoolean() && !compacting;
-    OptionalLong due = by.look(now, member.revision().getAsLong(), mayCompact);
+    nextCheckNanos = now + current.intervalNanos();
+    boolean mayCompact = member.isLeader().getAsBoolean() && !compacting;
+    OptionalLong due = current.check(now, member.revision().getAsLong(), mayCompact);
     if (due.isPresent()) {
       compact(due.getAsLong());
     }
@@ -100,24 +100,24 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
             .proposals()
             .propose(RequestKind.COMPACTION, request)
             .handle((_, failure) ->
-                own.offerUrgent(new Event.Ended(revision, Optional.ofNullable(failure))));
+                mailbox.offerUrgent(new Event.Ended(revision, Optional.ofNullable(failure))));
   }
 
-  private void ended(long revision, @Nullable Throwable failure) {
+  private void onCompactionEnded(long revision, @Nullable Throwable failure) {
     if (failure == null || isCompacted(failure)) {
-      schedule.ifPresent(by -> by.compacted(revision, clock.nanoTime()));
+      schedule.ifPresent(current -> current.onCompacted(revision, clock.nanoTime()));
       LOG.atInfo().addKeyValue("revision", revision).log("auto-compaction completed");
     } else {
       LOG.atWarn()
           .addKeyValue("revision", revision)
-          .addKeyValue("reason", Causes.of(failure).getMessage())
+          .addKeyValue("reason", Causes.unwrap(failure).getMessage())
           .log("auto-compaction failed; retrying at the next check");
     }
   }
 
   /// Whether the revision was already compacted, for example by a client.
   private static boolean isCompacted(Throwable failure) {
-    return Causes.of(failure) instanceof RequestFailed refused
+    return Causes.unwrap(failure) instanceof RequestFailed refused
         && refused.error() == WireError.COMPACTED;
   }
 }

@@ -46,15 +46,15 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   /// A new cluster raises its feature level well within this time.
   private static final long LEVEL_WAIT_NANOS = 30_000_000_000L;
 
-  private final Mailbox<Event> own;
+  private final Mailbox<Event> mailbox;
   private final Mailbox<ConsensusEvent> consensus;
   private final Context member;
   private final Clock clock;
   private final CompletableFuture<Void> published = new CompletableFuture<>();
   private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
-  private int announcements;
-  private long announcedAtNanos;
-  private long patienceNanos = ROUND_NANOS;
+  private int publishesInFlight;
+  private long publishedAtNanos;
+  private long republishDelayNanos = ROUND_NANOS;
   private boolean siteWarned;
   private boolean catchingUp;
   private boolean readConfirmed;
@@ -98,8 +98,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       Runnable endStreamsThatRequireLeader) {}
 
   public ClusterMonitor(
-      Mailbox<Event> own, Mailbox<ConsensusEvent> consensus, Context member, Clock clock) {
-    this.own = own;
+      Mailbox<Event> mailbox, Mailbox<ConsensusEvent> consensus, Context member, Clock clock) {
+    this.mailbox = mailbox;
     this.consensus = consensus;
     this.member = member;
     this.clock = clock;
@@ -127,11 +127,11 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       case Event.Begin() -> roundAtNanos = clock.nanoTime();
       case Event.Led(long term) -> {
         actingTerm = term;
-        proposeWhatIsMissing();
+        runLeaderTasks();
       }
       case Event.Deposed() -> actingTerm = 0;
       case Event.Announced(boolean applied) -> {
-        announcements--;
+        publishesInFlight--;
         if (applied) {
           published.complete(null);
         }
@@ -145,7 +145,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       case Event.Read(boolean confirmed) -> {
         catchingUp = false;
         readConfirmed |= confirmed;
-        if (confirmed || member.state().standing().index() >= member.view().get().commit()) {
+        if (confirmed || member.state().appliedMetadata().index() >= member.view().get().commit()) {
           caughtUp.complete(null);
         }
       }
@@ -160,20 +160,20 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   @Override
   public void onDeadline() {
     roundAtNanos = clock.nanoTime() + ROUND_NANOS;
-    if (!published.isDone() && announcements == 0) {
+    if (!published.isDone() && publishesInFlight == 0) {
       publish();
-    } else if (!published.isDone() && isAnnouncementOverdue()) {
-      patienceNanos *= 2;
+    } else if (!published.isDone() && isPublishOverdue()) {
+      republishDelayNanos *= 2;
       publish();
-    } else if (published.isDone() && announcements == 0) {
+    } else if (published.isDone() && publishesInFlight == 0) {
       publishSite();
     }
     if (!caughtUp.isDone() && !catchingUp) {
       catchUp();
     }
-    proposeWhatIsMissing();
+    runLeaderTasks();
     countTenantHistory();
-    endStreamsOfTheLeaderless();
+    endStreamsIfLeaderless();
   }
 
   /// Catches up with a linearizable read, which waits for all earlier commits. Unlike a proposal,
@@ -184,47 +184,47 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
         member
             .requests()
             .linearizable()
-            .whenComplete((_, failure) -> own.offerUrgent(new Event.Read(failure == null)));
+            .whenComplete((_, failure) -> mailbox.offerUrgent(new Event.Read(failure == null)));
   }
 
   /// Whether to publish again without waiting for the request to time out. A starting member may
   /// learn of the leader before its own link to it is up, and then its forwarded proposal is
   /// dropped. After a successful read, the member is neither partitioned nor lagging, so a
   /// duplicate is harmless.
-  private boolean isAnnouncementOverdue() {
+  private boolean isPublishOverdue() {
     return readConfirmed
         && member.view().get().leader() != member.id()
-        && clock.nanoTime() - announcedAtNanos >= patienceNanos;
+        && clock.nanoTime() - publishedAtNanos >= republishDelayNanos;
   }
 
   /// Publishes the site if it is missing. The first proposal omits it if the feature level is too
   /// low, as in every new cluster.
   private void publishSite() {
     OwnAttributes attributes = member.attributes();
-    if (attributes.hasSiteBeyond(level())) {
-      if (!siteWarned && clock.nanoTime() - announcedAtNanos > LEVEL_WAIT_NANOS) {
+    if (attributes.isSiteUnsupportedAt(level())) {
+      if (!siteWarned && clock.nanoTime() - publishedAtNanos > LEVEL_WAIT_NANOS) {
         siteWarned = true;
         LOG.warn(
             "--site has no effect on the cluster below feature level 2; raise the level as"
                 + " docs/upgrade.md describes");
       }
-    } else if (member.state().standing().members().members().stream()
+    } else if (member.state().appliedMetadata().members().members().stream()
         .anyMatch(one -> one.id() == member.id() && !one.site().equals(attributes.site()))) {
       publish();
     }
   }
 
   private FeatureLevel level() {
-    return member.state().standing().features().level();
+    return member.state().appliedMetadata().features().level();
   }
 
   private void publish() {
-    announcements++;
-    announcedAtNanos = clock.nanoTime();
+    publishesInFlight++;
+    publishedAtNanos = clock.nanoTime();
     ClusterMemberAttrSetRequest announcement =
         ClusterMemberAttrSetRequest.newBuilder()
             .setMemberID(member.id())
-            .setMemberAttributes(member.attributes().at(level()))
+            .setMemberAttributes(member.attributes().forLevel(level()))
             .build();
     var _ =
         member
@@ -236,17 +236,17 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
                     .addKeyValue("reason", failure.getMessage())
                     .log("failed to publish this member's attributes to the cluster; retrying");
               }
-              own.offerUrgent(new Event.Announced(failure == null));
+              mailbox.offerUrgent(new Event.Announced(failure == null));
             });
     LOG.debug("publishing this member's attributes to the cluster");
   }
 
-  private void proposeWhatIsMissing() {
+  private void runLeaderTasks() {
     member.levels().maintain(actingTerm != 0);
     if (actingTerm == 0) {
       return;
     }
-    if (member.state().standing().timing().current().epoch() == 0) {
+    if (member.state().appliedMetadata().timing().current().epoch() == 0) {
       Timing first = member.configured();
       propose(
           new Payload.Retiming(
@@ -260,7 +260,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     }
     member.state().alarms().stream()
         .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
-        .filter(alarm -> member.state().standing().members().isRemoved(alarm.getMemberID()))
+        .filter(alarm -> member.state().appliedMetadata().members().isRemoved(alarm.getMemberID()))
         .forEach(this::disarm);
   }
 
@@ -275,7 +275,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
             .requests()
             .propose(RequestKind.TENANT, TenantChange.newBuilder().setCountHistory(true).build())
             .whenComplete(
-                (_, failure) -> own.offerUrgent(new Event.HistoryCounted(failure == null)));
+                (_, failure) -> mailbox.offerUrgent(new Event.HistoryCounted(failure == null)));
   }
 
   /// Clears the NOSPACE alarm of a removed member. As in etcd, an alarm for an ID that was never a
@@ -301,7 +301,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     consensus.offer(new ConsensusEvent.ProposeAsLeader(actingTerm, List.of(payload)));
   }
 
-  private void endStreamsOfTheLeaderless() {
+  private void endStreamsIfLeaderless() {
     ConsensusView view = member.view().get();
     boolean leaderless =
         view.leader() == 0

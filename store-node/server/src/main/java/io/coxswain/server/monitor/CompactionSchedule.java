@@ -18,16 +18,16 @@ sealed interface CompactionSchedule {
   /// Samples the revision and checks whether a compaction is due.
   ///
   /// @param revision the store's current revision
-  /// @param leads whether this member may compact
+  /// @param mayCompact whether this member may compact
   /// @return the revision to compact, if any
-  OptionalLong look(long nowNanos, long revision, boolean leads);
+  OptionalLong check(long nowNanos, long revision, boolean mayCompact);
 
   /// Records that the revision is compacted, whether by this member or by a client.
-  void compacted(long revision, long nowNanos);
+  void onCompacted(long revision, long nowNanos);
 
   /// Creates the schedule for a mode, or returns empty if auto-compaction is off.
-  static Optional<CompactionSchedule> of(CompactionMode wanted, long nowNanos, long revision) {
-    return switch (wanted) {
+  static Optional<CompactionSchedule> of(CompactionMode mode, long nowNanos, long revision) {
+    return switch (mode) {
       case CompactionMode.Off() -> Optional.empty();
       case CompactionMode.Periodic(Duration retention) ->
           Optional.of(new ByAge(retention.toNanos(), nowNanos, revision));
@@ -40,10 +40,10 @@ sealed interface CompactionSchedule {
   /// interval more. A failed compaction is retried at the next check.
   final class ByAge implements CompactionSchedule {
     private static final long INTERVAL_NANOS_MAX = Duration.ofHours(1).toNanos();
-    private static final int LOOKS_PER_INTERVAL = 10;
+    private static final int CHECKS_PER_INTERVAL = 10;
 
     private final long compactEveryNanos;
-    private final int noted;
+    private final int samplesMax;
     private final Deque<Long> revisions = new ArrayDeque<>();
 
     /// The delay until the next compaction. The first delay is the whole retention period, because
@@ -55,7 +55,7 @@ sealed interface CompactionSchedule {
 
     ByAge(long retentionNanos, long nowNanos, long revision) {
       this.compactEveryNanos = Math.min(retentionNanos, INTERVAL_NANOS_MAX);
-      this.noted = Math.toIntExact(retentionNanos / intervalNanos()) + 1;
+      this.samplesMax = Math.toIntExact(retentionNanos / intervalNanos()) + 1;
       this.pauseNanos = retentionNanos;
       this.lastNanos = nowNanos;
       revisions.add(revision);
@@ -63,25 +63,25 @@ sealed interface CompactionSchedule {
 
     @Override
     public long intervalNanos() {
-      return compactEveryNanos / LOOKS_PER_INTERVAL;
+      return compactEveryNanos / CHECKS_PER_INTERVAL;
     }
 
     @Override
-    public OptionalLong look(long nowNanos, long revision, boolean leads) {
+    public OptionalLong check(long nowNanos, long revision, boolean mayCompact) {
       long oldest = revisions.getFirst();
-      boolean due = leads && nowNanos - lastNanos >= pauseNanos && oldest != lastRevision;
+      boolean due = mayCompact && nowNanos - lastNanos >= pauseNanos && oldest != lastRevision;
       if (due) {
         pauseNanos = compactEveryNanos;
       }
       revisions.add(revision);
-      if (revisions.size() > noted) {
+      if (revisions.size() > samplesMax) {
         revisions.removeFirst();
       }
       return due ? OptionalLong.of(oldest) : OptionalLong.empty();
     }
 
     @Override
-    public void compacted(long revision, long nowNanos) {
+    public void onCompacted(long revision, long nowNanos) {
       lastRevision = revision;
       lastNanos = nowNanos;
     }
@@ -104,13 +104,15 @@ sealed interface CompactionSchedule {
     }
 
     @Override
-    public OptionalLong look(long nowNanos, long revision, boolean leads) {
+    public OptionalLong check(long nowNanos, long revision, boolean mayCompact) {
       long old = revision - kept;
-      return leads && old > 0 && old != lastRevision ? OptionalLong.of(old) : OptionalLong.empty();
+      return mayCompact && old > 0 && old != lastRevision
+          ? OptionalLong.of(old)
+          : OptionalLong.empty();
     }
 
     @Override
-    public void compacted(long revision, long nowNanos) {
+    public void onCompacted(long revision, long nowNanos) {
       lastRevision = revision;
     }
   }

@@ -34,13 +34,13 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecker.class);
   private static final long NEVER = Long.MAX_VALUE;
 
-  private final Mailbox<Event> own;
+  private final Mailbox<Event> mailbox;
   private final Context member;
   private final Checks checks;
   private final Clock clock;
   private boolean comparing;
-  private long allAtNanos;
-  private long compactedAtNanos;
+  private long nextFullCheckNanos;
+  private long nextCompactedCheckNanos;
   private long comparedCompaction;
 
   /// The events of this lane.
@@ -56,7 +56,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   /// @param hashes hashes this member's data
   public record Context(
       long id,
-      BooleanSupplier leads,
+      BooleanSupplier isLeader,
       Hashes hashes,
       PeerCalls peers,
       Proposals proposals,
@@ -72,13 +72,13 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
       Supplier<List<AlarmMember>> alarms,
       Supplier<Long> compactedRevision) {}
 
-  public CorruptionChecker(Mailbox<Event> own, Context member, Checks checks, Clock clock) {
-    this.own = own;
+  public CorruptionChecker(Mailbox<Event> mailbox, Context member, Checks checks, Clock clock) {
+    this.mailbox = mailbox;
     this.member = member;
     this.checks = checks;
     this.clock = clock;
-    this.allAtNanos = clock.nanoTime() + checks.every().toNanos();
-    this.compactedAtNanos = clock.nanoTime() + checks.compactedEvery().toNanos();
+    this.nextFullCheckNanos = clock.nanoTime() + checks.every().toNanos();
+    this.nextCompactedCheckNanos = clock.nanoTime() + checks.compactedEvery().toNanos();
   }
 
   /// Hashes this member's data, and asks all other members for their hashes at the same revision.
@@ -90,28 +90,28 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
     return member
         .hashes()
         .hashKv(revision)
-        .thenCompose(ours -> withOthers(ours, Duration.ofNanos(clock.nanoTime() - began)));
+        .thenCompose(ours -> collectPeerHashes(ours, Duration.ofNanos(clock.nanoTime() - began)));
   }
 
-  private CompletableFuture<HashComparison> withOthers(HashAnswer ours, Duration took) {
+  private CompletableFuture<HashComparison> collectPeerHashes(HashAnswer ours, Duration took) {
     List<Long> members = member.facts().members().get();
-    Map<Long, HashAnswer> answers = new ConcurrentHashMap<>(Map.of(member.id(), ours));
-    CompletableFuture<?>[] asked =
+    Map<Long, HashAnswer> hashesByMember = new ConcurrentHashMap<>(Map.of(member.id(), ours));
+    CompletableFuture<?>[] calls =
         members.stream()
             .filter(id -> id != member.id())
             .map(id ->
                 member
                     .peers()
                     .hash(id, ours.hashRevision(), took)
-                    .handle((answer, failure) -> {
+                    .handle((hash, failure) -> {
                       if (failure == null) {
-                        answers.put(id, answer);
+                        hashesByMember.put(id, hash);
                       }
                       return id; // Ignore a member that is down, lags, or has compacted further.
                     }))
             .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(asked)
-        .thenApply(_ -> new HashComparison(members.size(), answers));
+    return CompletableFuture.allOf(calls)
+        .thenApply(_ -> new HashComparison(members.size(), hashesByMember));
   }
 
   @Override
@@ -119,7 +119,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
     switch (event) {
       case Event.Compared(long compaction, Optional<HashComparison> found) -> {
         comparing = false;
-        found.ifPresent(comparison -> judge(compaction, comparison));
+        found.ifPresent(comparison -> onCompared(compaction, comparison));
       }
     }
   }
@@ -131,41 +131,43 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
     }
     boolean all = !checks.every().isZero();
     if (all && checks.compacted()) {
-      return allAtNanos - compactedAtNanos < 0 ? allAtNanos : compactedAtNanos;
+      return nextFullCheckNanos - nextCompactedCheckNanos < 0
+          ? nextFullCheckNanos
+          : nextCompactedCheckNanos;
     }
-    return all ? allAtNanos : checks.compacted() ? compactedAtNanos : NEVER;
+    return all ? nextFullCheckNanos : checks.compacted() ? nextCompactedCheckNanos : NEVER;
   }
 
   @Override
   public void onDeadline() {
     long now = clock.nanoTime();
-    if (!checks.every().isZero() && now - allAtNanos >= 0) {
-      allAtNanos = now + checks.every().toNanos();
-      begin(0);
+    if (!checks.every().isZero() && now - nextFullCheckNanos >= 0) {
+      nextFullCheckNanos = now + checks.every().toNanos();
+      startComparison(0);
     } else {
-      compactedAtNanos = now + checks.compactedEvery().toNanos();
+      nextCompactedCheckNanos = now + checks.compactedEvery().toNanos();
       long compacted = member.facts().compactedRevision().get();
       if (compacted > comparedCompaction) {
-        begin(compacted);
+        startComparison(compacted);
       }
     }
   }
 
-  private void begin(long compaction) {
-    if (!member.leads().getAsBoolean()) {
+  private void startComparison(long compaction) {
+    if (!member.isLeader().getAsBoolean()) {
       return;
     }
     comparing = true;
     var _ =
         compare(compaction)
             .handle((comparison, failure) ->
-                own.offerUrgent(
+                mailbox.offerUrgent(
                     new Event.Compared(
                         compaction, failure == null ? Optional.of(comparison) : Optional.empty())));
   }
 
-  private void judge(long compaction, HashComparison comparison) {
-    comparison.culprits().forEach(culprit -> accuse(culprit, comparison));
+  private void onCompared(long compaction, HashComparison comparison) {
+    comparison.corruptMembers().forEach(corruptId -> raiseCorruptAlarm(corruptId, comparison));
     if (comparison.isComplete()) {
       comparedCompaction = Math.max(comparedCompaction, compaction);
       LOG.atDebug()
@@ -174,17 +176,18 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
     }
   }
 
-  private void accuse(long culprit, HashComparison comparison) {
+  private void raiseCorruptAlarm(long corruptId, HashComparison comparison) {
     LOG.atError()
         .addKeyValue(
-            "member", culprit == HashComparison.ANYBODY ? "unknown" : MemberId.format(culprit))
-        .addKeyValue("hashes", comparison.answers())
+            "member",
+            corruptId == HashComparison.WHOLE_CLUSTER ? "unknown" : MemberId.format(corruptId))
+        .addKeyValue("hashes", comparison.hashes())
         .log(
-            culprit == HashComparison.ANYBODY
+            corruptId == HashComparison.WHOLE_CLUSTER
                 ? "members have different data at one revision, and no majority agrees"
                 : "a member's data differs from that of the majority");
     AlarmMember alarm =
-        AlarmMember.newBuilder().setMemberID(culprit).setAlarm(AlarmType.CORRUPT).build();
+        AlarmMember.newBuilder().setMemberID(corruptId).setAlarm(AlarmType.CORRUPT).build();
     if (!member.facts().alarms().get().contains(alarm)) {
       var _ =
           member
@@ -193,7 +196,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
                   RequestKind.ALARM,
                   AlarmRequest.newBuilder()
                       .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                      .setMemberID(culprit)
+                      .setMemberID(corruptId)
                       .setAlarm(AlarmType.CORRUPT)
                       .build());
     }

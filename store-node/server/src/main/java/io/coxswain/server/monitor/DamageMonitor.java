@@ -30,7 +30,7 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   private static final Logger LOG = LoggerFactory.getLogger(DamageMonitor.class);
   private static final long ROUND_NANOS = 1_000_000_000L;
 
-  private final Mailbox<Probed> own;
+  private final Mailbox<Probed> mailbox;
   private final Context member;
   private final Clock clock;
   private long roundAtNanos;
@@ -53,8 +53,8 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
       LongFunction<CompletableFuture<?>> probe,
       LongConsumer transferTo) {}
 
-  public DamageMonitor(Mailbox<Probed> own, Context member, Clock clock) {
-    this.own = own;
+  public DamageMonitor(Mailbox<Probed> mailbox, Context member, Clock clock) {
+    this.mailbox = mailbox;
     this.member = member;
     this.clock = clock;
     this.roundAtNanos = clock.nanoTime();
@@ -90,7 +90,7 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
             .get()
             .thenCompose(status -> probeVoters(status, intact))
             .thenCompose(_ -> member.status().get())
-            .handle((status, _) -> own.offer(new Probed(Optional.ofNullable(status), intact)));
+            .handle((status, _) -> mailbox.offer(new Probed(Optional.ofNullable(status), intact)));
   }
 
   private CompletableFuture<Void> probeVoters(RaftStatus status, Set<Long> intact) {

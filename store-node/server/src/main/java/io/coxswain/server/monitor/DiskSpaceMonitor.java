@@ -39,7 +39,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
 
-  private final Mailbox<Event> own;
+  private final Mailbox<Event> mailbox;
   private final ReservedDisk disk;
   private final Context member;
   private final Rules rules;
@@ -49,7 +49,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private final GrowthMeter growth;
   private final SpaceReclaim reclaim;
   private final AtomicLong writtenBytes = new AtomicLong();
-  private final AtomicBoolean lookAsked = new AtomicBoolean();
+  private final AtomicBoolean checkRequested = new AtomicBoolean();
   private volatile boolean low;
   private volatile long freeBytes = Long.MAX_VALUE;
   private volatile long diskBytes;
@@ -108,8 +108,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   }
 
   public DiskSpaceMonitor(
-      Mailbox<Event> own, ReservedDisk disk, Context member, Rules rules, Clock clock) {
-    this.own = own;
+      Mailbox<Event> mailbox, ReservedDisk disk, Context member, Rules rules, Clock clock) {
+    this.mailbox = mailbox;
     this.disk = disk;
     this.member = member;
     this.rules = rules;
@@ -147,7 +147,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   /// `IOException` if they cannot be saved. Any thread.
   public CompletableFuture<SpaceSettings> configure(SpaceSettings next) {
     CompletableFuture<SpaceSettings> done = new CompletableFuture<>();
-    return own.offer(new Event.Configure(next, done))
+    return mailbox.offer(new Event.Configure(next, done))
         ? done
         : CompletableFuture.failedFuture(new RequestFailed(WireError.TOO_MANY_REQUESTS));
   }
@@ -159,22 +159,22 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
 
   /// Counts bytes written to the WAL, and requests an early check after a quarter of the margin.
   /// Any thread.
-  public void wrote(long bytes) {
+  public void recordWritten(long bytes) {
     if (writtenBytes.addAndGet(bytes) > margin.bytes / 4
-        && lookAsked.compareAndSet(false, true)
-        && !own.offerUrgent(new Event.Look())) {
-      lookAsked.set(false);
+        && checkRequested.compareAndSet(false, true)
+        && !mailbox.offerUrgent(new Event.Look())) {
+      checkRequested.set(false);
     }
   }
 
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Look() -> look();
+      case Event.Look() -> check();
       case Event.Answered(AlarmAction action, boolean applied) -> {
-        alarm.answered();
+        alarm.onProposalDone();
         if (applied && action == AlarmAction.DEACTIVATE) {
-          forget();
+          clearAlarmCause();
         }
       }
       case Event.Configure(SpaceSettings next, var done) -> configure(next, done);
@@ -185,19 +185,19 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     SpaceSettings before = settings();
     long used = member.files().storedBytes();
     // An alarm caused by the old quota may be proposed but not yet applied.
-    boolean comes = !before.leaveRoomFor(used) && next.leaveRoomFor(used);
-    boolean answers =
-        rules.limits().alarmIsAnswered()
-            || (next.allowMoreThan(before) && (comes || alarm.stands()));
+    boolean alarmMayBeInFlight = !before.hasHeadroomFor(used) && next.hasHeadroomFor(used);
+    boolean clearsAlarm =
+        rules.limits().mayClearAlarm()
+            || (next.hasLargerQuotaThan(before) && (alarmMayBeInFlight || alarm.isActive()));
     try {
-      rules.limits().set(next, answers);
+      rules.limits().set(next, clearsAlarm);
       if (!next.compaction().equals(before.compaction())) {
         rules.compaction().accept(next.compaction());
       }
       done.complete(next);
-      look();
-    } catch (IOException notKept) {
-      done.completeExceptionally(notKept);
+      check();
+    } catch (IOException notSaved) {
+      done.completeExceptionally(notSaved);
     }
   }
 
@@ -209,25 +209,25 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   @Override
   public void onDeadline() {
     roundAtNanos = clock.nanoTime() + ROUND_NANOS;
-    look();
+    check();
   }
 
-  private void look() {
-    lookAsked.set(false);
+  private void check() {
+    checkRequested.set(false);
     writtenBytes.set(0);
     marker.retry();
-    growth.note(clock.nanoTime(), member.files().storedBytes());
+    growth.sample(clock.nanoTime(), member.files().storedBytes());
     try {
       diskBytes = disk.capacityBytes();
       margin = rules.margins().apply(diskBytes);
-      disk.want(margin.reserveBytes);
-      long kept = reclaim.keptBytes(margin);
-      judge(disk.freeBytes(), kept);
-      reclaim.look(freeBytes, margin);
+      disk.setTargetBytes(margin.reserveBytes);
+      long requiredFree = reclaim.requiredFreeBytes(margin);
+      updateLowSpace(disk.freeBytes(), requiredFree);
+      reclaim.check(freeBytes, margin);
       if (low) {
-        holdOut();
+        raiseAlarm();
       } else {
-        recover(kept);
+        onEnoughSpace(requiredFree);
       }
     } catch (IOException failure) {
       // Not fatal. If the disk is broken, the next WAL write fails.
@@ -237,13 +237,13 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     }
   }
 
-  private void judge(long free, long kept) {
+  private void updateLowSpace(long free, long requiredFree) {
     freeBytes = free;
-    boolean nowLow = free < (low ? 2 * kept : kept);
+    boolean nowLow = free < (low ? 2 * requiredFree : requiredFree);
     if (nowLow != low) {
       LOG.atWarn()
           .addKeyValue("free-bytes", free)
-          .addKeyValue("margin-bytes", kept)
+          .addKeyValue("margin-bytes", requiredFree)
           .log(
               nowLow
                   ? "the disk is nearly full; writes are rejected until space is freed"
@@ -252,53 +252,53 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     low = nowLow;
   }
 
-  private void holdOut() {
-    if (!alarm.stands() && !alarm.isAsking()) {
+  private void raiseAlarm() {
+    if (!alarm.isActive() && !alarm.isProposing()) {
       marker.set();
-      ask(AlarmAction.ACTIVATE);
+      proposeAlarm(AlarmAction.ACTIVATE);
     }
   }
 
-  private void recover(long kept) throws IOException {
-    if (!alarm.isAsking()) {
-      if (member.keysFillMemory().getAsBoolean() && !alarm.stands()) {
-        ask(AlarmAction.ACTIVATE);
+  private void onEnoughSpace(long requiredFree) throws IOException {
+    if (!alarm.isProposing()) {
+      if (member.keysFillMemory().getAsBoolean() && !alarm.isActive()) {
+        proposeAlarm(AlarmAction.ACTIVATE);
       } else {
-        lowerAlarm(member.files().storedBytes());
+        clearAlarmIfResolved(member.files().storedBytes());
       }
     }
-    if (freeBytes >= 2 * kept + margin.reserveBytes && disk.missingBytes() > 0) {
+    if (freeBytes >= 2 * requiredFree + margin.reserveBytes && disk.missingBytes() > 0) {
       disk.grow();
     }
   }
 
   /// Clears the alarm if its cause is gone.
-  private void lowerAlarm(long used) throws IOException {
-    boolean usedUp = isUsedUp(used) || member.keysFillMemory().getAsBoolean();
-    if (rules.limits().alarmIsAnswered() && settings().leaveRoomFor(used) && !usedUp) {
-      ask(AlarmAction.DEACTIVATE);
+  private void clearAlarmIfResolved(long used) throws IOException {
+    boolean usedUp = isQuotaExhausted(used) || member.keysFillMemory().getAsBoolean();
+    if (rules.limits().mayClearAlarm() && settings().hasHeadroomFor(used) && !usedUp) {
+      proposeAlarm(AlarmAction.DEACTIVATE);
     } else if (marker.isSet()) {
-      if (alarm.stands() && usedUp) {
+      if (alarm.isActive() && usedUp) {
         LOG.warn(
             "the quota or the memory for keys is also exhausted, so the NOSPACE alarm stays"
                 + " active until you disarm it");
         marker.clear();
       } else {
         // Even if the alarm is not active, because its activation may still be in flight.
-        ask(AlarmAction.DEACTIVATE);
+        proposeAlarm(AlarmAction.DEACTIVATE);
       }
     }
   }
 
-  private boolean isUsedUp(long used) {
+  private boolean isQuotaExhausted(long used) {
     long quota = settings().quotaBytes();
     return quota > 0 && used >= quota;
   }
 
-  private void forget() {
+  private void clearAlarmCause() {
     try {
       marker.clear();
-      rules.limits().alarmIsOver();
+      rules.limits().onAlarmCleared();
     } catch (IOException failure) {
       LOG.atWarn()
           .addKeyValue("reason", failure.getMessage())
@@ -306,7 +306,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     }
   }
 
-  private void ask(AlarmAction action) {
-    alarm.ask(action, (asked, applied) -> own.offerUrgent(new Event.Answered(asked, applied)));
+  private void proposeAlarm(AlarmAction action) {
+    alarm.propose(
+        action, (proposed, applied) -> mailbox.offerUrgent(new Event.Answered(proposed, applied)));
   }
 }

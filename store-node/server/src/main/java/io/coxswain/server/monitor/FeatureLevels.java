@@ -31,24 +31,24 @@ public final class FeatureLevels {
 
   private final Context member;
   private final FormatFile file;
-  private final long drawnIncarnation;
+  private final long randomIncarnation;
 
   /// The level of the data directory's format. It is above the cluster's level only in a new cluster.
-  private volatile FeatureLevel marked;
+  private volatile FeatureLevel formatLevel;
 
   /// An automatic raise is under way, or has found that the cluster is not new.
   private volatile boolean raisingOrNotNew;
 
-  private boolean markFailed;
+  private boolean formatWriteFailed;
 
   /// The dependencies of this class.
   ///
-  /// @param ask asks another member which level it supports
+  /// @param querySupport asks another member which level it supports
   public record Context(
       long id,
       Supplier<AppliedMetadata> state,
       RequestProposer requests,
-      LongFunction<CompletableFuture<FeatureSupport>> ask) {}
+      LongFunction<CompletableFuture<FeatureSupport>> querySupport) {}
 
   /// @param support empty if the member did not respond
   private record Response(Member member, Optional<FeatureSupport> support) {
@@ -76,15 +76,15 @@ public final class FeatureLevels {
   public FeatureLevels(Context member, FormatFile file, Randomness randomness) throws IOException {
     this.member = member;
     this.file = file;
-    this.marked = file.read();
-    this.drawnIncarnation = randomness.nextLong() | 1; // 0 stands for none
+    this.formatLevel = file.read();
+    this.randomIncarnation = randomness.nextLong() | 1; // 0 stands for none
   }
 
   /// The response to another member's request for the supported level. Any thread.
   public FeatureSupport support() {
     return FeatureSupport.newBuilder()
         .setLevel(FeatureLevel.HIGHEST.number())
-        .setDataFormat(marked.format())
+        .setDataFormat(formatLevel.format())
         .build();
   }
 
@@ -94,32 +94,32 @@ public final class FeatureLevels {
         .requests()
         .linearizable()
         .thenCompose(_ ->
-            inForce().isBelow(wanted)
-                ? askAll().thenCompose(responses -> propose(wanted, responses))
-                : CompletableFuture.completedFuture(inForce()));
+            currentLevel().isBelow(wanted)
+                ? queryOtherMembers().thenCompose(responses -> propose(wanted, responses))
+                : CompletableFuture.completedFuture(currentLevel()));
   }
 
   /// Called regularly by the monitor lane.
-  void maintain(boolean leads) {
-    FeatureLevel level = inForce();
-    if (marked.isBelow(level)) {
-      mark(level);
-    } else if (leads && level.isBelow(marked) && !raisingOrNotNew) {
+  void maintain(boolean isLeader) {
+    FeatureLevel level = currentLevel();
+    if (formatLevel.isBelow(level)) {
+      writeFormat(level);
+    } else if (isLeader && level.isBelow(formatLevel) && !raisingOrNotNew) {
       raiseNewCluster();
     }
   }
 
-  private void mark(FeatureLevel level) {
+  private void writeFormat(FeatureLevel level) {
     try {
       file.raiseTo(level);
-      marked = level;
+      formatLevel = level;
     } catch (IOException failure) {
-      if (!markFailed) {
+      if (!formatWriteFailed) {
         LOG.atWarn()
             .addKeyValue("reason", failure.getMessage())
             .log("failed to write the data directory's format number; retrying");
       }
-      markFailed = true;
+      formatWriteFailed = true;
     }
   }
 
@@ -128,10 +128,10 @@ public final class FeatureLevels {
   private void raiseNewCluster() {
     raisingOrNotNew = true;
     var _ =
-        askAll()
+        queryOtherMembers()
             .thenAccept(responses -> {
               FeatureLevel level = levelOfOldestFormat(responses);
-              if (inForce().isBelow(level)) {
+              if (currentLevel().isBelow(level)) {
                 var _ = propose(level, responses).whenComplete((_, _) -> raisingOrNotNew = false);
               }
             });
@@ -139,7 +139,7 @@ public final class FeatureLevels {
 
   private FeatureLevel levelOfOldestFormat(List<Response> responses) {
     return Arrays.stream(FeatureLevel.values())
-        .filter(level -> !marked.isBelow(level))
+        .filter(level -> !formatLevel.isBelow(level))
         .filter(level -> responses.stream().noneMatch(response -> response.hasOlderFormat(level)))
         .max(Comparator.naturalOrder())
         .orElse(FeatureLevel.LOWEST);
@@ -161,21 +161,21 @@ public final class FeatureLevels {
     }
     return member
         .requests()
-        .raiseFeatureLevel(level, drawnIncarnation)
+        .raiseFeatureLevel(level, randomIncarnation)
         .thenApply(_ -> {
           LOG.atInfo().addKeyValue("feature-level", level.number()).log("raised the feature level");
-          return inForce();
+          return currentLevel();
         });
   }
 
   /// Asks the other members, learners included.
-  private CompletableFuture<List<Response>> askAll() {
+  private CompletableFuture<List<Response>> queryOtherMembers() {
     List<CompletableFuture<Response>> responses =
         member.state().get().members().members().stream()
             .filter(other -> other.id() != member.id())
             .map(other ->
                 member
-                    .ask()
+                    .querySupport()
                     .apply(other.id())
                     .handle((support, _) -> new Response(other, Optional.ofNullable(support))))
             .toList();
@@ -183,7 +183,7 @@ public final class FeatureLevels {
         .thenApply(_ -> responses.stream().map(CompletableFuture::join).toList());
   }
 
-  private FeatureLevel inForce() {
+  private FeatureLevel currentLevel() {
     return member.state().get().features().level();
   }
 }

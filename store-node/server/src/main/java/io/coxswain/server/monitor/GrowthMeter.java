@@ -14,31 +14,31 @@ public final class GrowthMeter {
   private static final int MINUTES_PER_HOUR = 60;
 
   private final Deque<Long> minutes = new ArrayDeque<>();
-  private long noteAtNanos;
+  private long nextSampleNanos;
   private volatile Optional<Long> bytesPerHour = Optional.empty();
 
   public GrowthMeter(long nowNanos) {
-    noteAtNanos = nowNanos;
+    nextSampleNanos = nowNanos;
   }
 
   /// Records the current size. At most one sample per minute is kept.
-  public void note(long nowNanos, long bytes) {
-    if (nowNanos - noteAtNanos < 0) {
+  public void sample(long nowNanos, long bytes) {
+    if (nowNanos - nextSampleNanos < 0) {
       return;
     }
-    noteAtNanos = nowNanos + MINUTE_NANOS;
+    nextSampleNanos = nowNanos + MINUTE_NANOS;
     minutes.addLast(bytes);
     if (minutes.size() > MINUTES_MAX) {
       minutes.removeFirst();
     }
     int apart = minutes.size() - WINDOW_MINUTES;
     if (apart >= WINDOW_MINUTES) {
-      long grown = largest(apart) - largest(0);
+      long grown = peakFrom(apart) - peakFrom(0);
       bytesPerHour = Optional.of(grown * MINUTES_PER_HOUR / apart);
     }
   }
 
-  private long largest(int from) {
+  private long peakFrom(int from) {
     return minutes.stream()
         .skip(from)
         .limit(WINDOW_MINUTES)

@@ -17,42 +17,42 @@ import java.util.stream.Collectors;
 /// in its periodic check (`corrupt.go`).
 ///
 /// @param memberCount the size of the cluster, including members that did not respond
-/// @param answers the hashes, by member ID
-record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
+/// @param hashes the hashes, by member ID
+record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
   /// The member ID in an alarm that concerns the whole cluster.
-  static final long ANYBODY = 0;
+  static final long WHOLE_CLUSTER = 0;
 
   HashComparison {
-    answers = Map.copyOf(answers);
+    hashes = Map.copyOf(hashes);
   }
 
   /// Whether every member responded and all hashes are comparable.
   boolean isComplete() {
-    return answers.size() == memberCount
-        && answers.values().stream().map(HashComparison::scope).distinct().count() == 1;
+    return hashes.size() == memberCount
+        && hashes.values().stream().map(HashComparison::scope).distinct().count() == 1;
   }
 
-  /// Members whose data is wrong, or [#ANYBODY]; empty if none is known to differ.
-  Set<Long> culprits() {
-    Set<Long> culprits = new TreeSet<>();
-    answers.values().stream()
+  /// Members whose data is wrong, or [#WHOLE_CLUSTER]; empty if none is known to differ.
+  Set<Long> corruptMembers() {
+    Set<Long> corrupt = new TreeSet<>();
+    hashes.values().stream()
         .map(HashComparison::scope)
         .distinct()
-        .forEach(scope -> culprits.addAll(culprits(scope)));
-    return culprits;
+        .forEach(scope -> corrupt.addAll(corruptMembers(scope)));
+    return corrupt;
   }
 
   /// Whether another member's comparable hash differs from that of the given member.
   boolean differs(long memberId) {
-    HashAnswer own = answers.get(memberId);
+    HashAnswer own = hashes.get(memberId);
     return own != null
-        && answers.values().stream()
+        && hashes.values().stream()
             .anyMatch(other -> scope(other).equals(scope(own)) && other.hash() != own.hash());
   }
 
   /// Each member's hash, with IDs and hashes as etcdctl prints them.
   String describe() {
-    return new TreeMap<>(answers)
+    return new TreeMap<>(hashes)
         .entrySet().stream()
             .map(answer ->
                 "%x has hash %s at revision %d (compacted %d)"
@@ -64,9 +64,9 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
             .collect(Collectors.joining(", "));
   }
 
-  private Set<Long> culprits(Scope scope) {
+  private Set<Long> corruptMembers(Scope scope) {
     Map<Integer, List<Long>> byHash =
-        answers.entrySet().stream()
+        hashes.entrySet().stream()
             .filter(answer -> scope(answer.getValue()).equals(scope))
             .collect(
                 Collectors.groupingBy(
@@ -83,7 +83,7 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
             .filter(same -> same.size() < quorum)
             .flatMap(List::stream)
             .collect(Collectors.toSet())
-        : Set.of(ANYBODY);
+        : Set.of(WHOLE_CLUSTER);
   }
 
   private static Scope scope(HashAnswer answer) {

@@ -37,7 +37,7 @@ public final class InitialCorruptionCheck {
                 + " --rev=REVISION.");
       }
       LOG.atInfo()
-          .addKeyValue("answered", comparison.answers().size())
+          .addKeyValue("answered", comparison.hashes().size())
           .addKeyValue("members", comparison.memberCount())
           .log(
               "initial corruption check passed: the data matches that of the members that"

@@ -39,11 +39,11 @@ public final class LeadershipNotifier {
   }
 
   /// Called when the term or the leader changes.
-  public synchronized void onConsensus(ConsensusView now) {
-    if (now.leader() != MemberId.NONE) {
-      terms.onLeader(now.term(), clock.nanoTime());
+  public synchronized void onLeaderOrTermChange(ConsensusView view) {
+    if (view.leader() != MemberId.NONE) {
+      terms.onLeader(view.term(), clock.nanoTime());
     }
-    leadingTerm = now.role() == RoleKind.LEADER ? now.term() : 0;
+    leadingTerm = view.role() == RoleKind.LEADER ? view.term() : 0;
     if (actingTerm != 0 && actingTerm != leadingTerm) {
       actingTerm = 0;
       lessor.offerUrgent(new Lessor.Event.Deposed());
@@ -52,8 +52,8 @@ public final class LeadershipNotifier {
   }
 
   /// Called after entries are applied.
-  public synchronized void onApplied(AppliedMetadata standing) {
-    if (leadingTerm != 0 && standing.term() == leadingTerm && actingTerm != leadingTerm) {
+  public synchronized void onApplied(AppliedMetadata applied) {
+    if (leadingTerm != 0 && applied.term() == leadingTerm && actingTerm != leadingTerm) {
       actingTerm = leadingTerm;
       monitor.offerUrgent(new ClusterMonitor.Event.Led(actingTerm));
     }
@@ -65,7 +65,7 @@ public final class LeadershipNotifier {
       leasingTerm = actingTerm;
       lessor.offerUrgent(
           new Lessor.Event.Led(
-              actingTerm, standing.timing().current().electionNanos(), terms.recentNanos()));
+              actingTerm, applied.timing().current().electionNanos(), terms.recentNanos()));
     }
   }
 }

@@ -17,37 +17,37 @@ final class NoSpaceAlarm {
   private static final Logger LOG = LoggerFactory.getLogger(NoSpaceAlarm.class);
 
   private final AlarmMember alarm;
-  private final Supplier<List<AlarmMember>> standing;
+  private final Supplier<List<AlarmMember>> activeAlarms;
   private final Proposals proposals;
-  private boolean asking;
+  private boolean proposing;
 
-  /// @param standing supplies the cluster's active alarms
-  NoSpaceAlarm(long memberId, Supplier<List<AlarmMember>> standing, Proposals proposals) {
+  /// @param activeAlarms supplies the cluster's active alarms
+  NoSpaceAlarm(long memberId, Supplier<List<AlarmMember>> activeAlarms, Proposals proposals) {
     this.alarm = AlarmMember.newBuilder().setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build();
-    this.standing = standing;
+    this.activeAlarms = activeAlarms;
     this.proposals = proposals;
   }
 
-  boolean stands() {
-    return standing.get().contains(alarm);
+  boolean isActive() {
+    return activeAlarms.get().contains(alarm);
   }
 
   /// Whether a proposal is in flight. Callers must not make another until it completes.
-  boolean isAsking() {
-    return asking;
+  boolean isProposing() {
+    return proposing;
   }
 
   /// Records that the proposal was applied, or failed.
-  void answered() {
-    asking = false;
+  void onProposalDone() {
+    proposing = false;
   }
 
   /// Proposes to raise or clear the alarm.
   ///
   /// @param done receives, on any thread, whether the proposal was applied. It must arrange a call
-  ///     of [#answered()] on the owning thread.
-  void ask(AlarmAction action, BiConsumer<AlarmAction, Boolean> done) {
-    asking = true;
+  ///     of [#onProposalDone()] on the owning thread.
+  void propose(AlarmAction action, BiConsumer<AlarmAction, Boolean> done) {
+    proposing = true;
     AlarmRequest request =
         AlarmRequest.newBuilder()
             .setAction(action)

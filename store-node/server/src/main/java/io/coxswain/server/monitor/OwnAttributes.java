@@ -13,18 +13,18 @@ public record OwnAttributes(String name, List<String> clientUrls, Site site) {
   }
 
   /// Whether the member has a site that this level cannot record. Members of earlier releases would drop it.
-  boolean hasSiteBeyond(FeatureLevel level) {
+  boolean isSiteUnsupportedAt(FeatureLevel level) {
     return !site.getName().isEmpty() && level.isBelow(FeatureLevel.TWO);
   }
 
   /// Builds the attributes to publish at a feature level. A tie-breaker publishes no client URL, so
   /// that clients which discover endpoints do not use it.
-  Attributes at(FeatureLevel level) {
+  Attributes forLevel(FeatureLevel level) {
     Attributes.Builder attributes = Attributes.newBuilder().setName(name);
     if (!isTieBreaker()) {
       attributes.addAllClientUrls(clientUrls);
     }
-    if (!site.getName().isEmpty() && !hasSiteBeyond(level)) {
+    if (!site.getName().isEmpty() && !isSiteUnsupportedAt(level)) {
       attributes.setCoxswainSite(site);
     }
     return attributes.build();

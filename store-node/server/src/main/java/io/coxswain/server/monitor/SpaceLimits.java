@@ -20,7 +20,7 @@ public final class SpaceLimits {
   private final AtomicFile file;
   private final SpaceSettings flags;
   private volatile SpaceSettings current;
-  private boolean alarmIsAnswered;
+  private boolean mayClearAlarm;
 
   /// @param disk must contain the directory `member`
   public SpaceLimits(Disk disk, SpaceSettings flags) {
@@ -29,7 +29,7 @@ public final class SpaceLimits {
     this.current = flags;
     try {
       if (file.exists()) {
-        takeUp(StoredSpaceSettings.parseFrom(file.read()));
+        restoreIfFlagsMatch(StoredSpaceSettings.parseFrom(file.read()));
       }
     } catch (IOException unreadable) {
       LOG.atWarn()
@@ -40,10 +40,10 @@ public final class SpaceLimits {
     }
   }
 
-  private void takeUp(StoredSpaceSettings stored) {
+  private void restoreIfFlagsMatch(StoredSpaceSettings stored) {
     if (stored.getFlags().equals(flags.toWire())) {
       current = SpaceSettings.of(stored.getSettings());
-      alarmIsAnswered = stored.getAlarmIsAnswered();
+      mayClearAlarm = stored.getAlarmIsAnswered();
       LOG.atInfo()
           .addKeyValue("in-force", current)
           .addKeyValue("flags", flags)
@@ -59,9 +59,9 @@ public final class SpaceLimits {
 
   /// Persists the settings and puts them into effect.
   ///
-  /// @param answersAlarm see [#alarmIsAnswered()]
-  void set(SpaceSettings next, boolean answersAlarm) throws IOException {
-    store(next, answersAlarm);
+  /// @param clearsAlarm see [#mayClearAlarm()]
+  void set(SpaceSettings next, boolean clearsAlarm) throws IOException {
+    store(next, clearsAlarm);
     LOG.atInfo()
         .addKeyValue("before", current)
         .addKeyValue("in-force", next)
@@ -71,25 +71,25 @@ public final class SpaceLimits {
 
   /// Whether the quota was raised while the store was full. If so, this member may clear its alarm
   /// once there is enough space.
-  boolean alarmIsAnswered() {
-    return alarmIsAnswered;
+  boolean mayClearAlarm() {
+    return mayClearAlarm;
   }
 
-  /// Resets [#alarmIsAnswered()] after the alarm is cleared.
-  void alarmIsOver() throws IOException {
-    if (alarmIsAnswered) {
+  /// Resets [#mayClearAlarm()] after the alarm is cleared.
+  void onAlarmCleared() throws IOException {
+    if (mayClearAlarm) {
       store(current, false);
     }
   }
 
-  private void store(SpaceSettings settings, boolean answersAlarm) throws IOException {
+  private void store(SpaceSettings settings, boolean clearsAlarm) throws IOException {
     file.replace(
         StoredSpaceSettings.newBuilder()
             .setSettings(settings.toWire())
             .setFlags(flags.toWire())
-            .setAlarmIsAnswered(answersAlarm)
+            .setAlarmIsAnswered(clearsAlarm)
             .build()
             .toByteArray());
-    alarmIsAnswered = answersAlarm;
+    mayClearAlarm = clearsAlarm;
   }
 }

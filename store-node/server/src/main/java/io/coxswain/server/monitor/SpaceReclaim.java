@@ -50,14 +50,14 @@ final class SpaceReclaim {
   }
 
   /// The space that must stay free: the margin plus the next flush.
-  long keptBytes(Margin margin) {
+  long requiredFreeBytes(Margin margin) {
     return margin.bytes() + files.unflushedBytes();
   }
 
   /// Updates the space limit for file compactions, and schedules a flush or a rewrite if needed.
   ///
   /// @param freeBytes the free disk space
-  void look(long freeBytes, Margin margin) throws IOException {
+  void check(long freeBytes, Margin margin) throws IOException {
     long unflushed = files.unflushedBytes();
     long room = Math.max(0, freeBytes - unflushed - margin.reserveBytes());
     files.allowCompactions(room);

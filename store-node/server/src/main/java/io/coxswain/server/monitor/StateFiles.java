@@ -30,7 +30,7 @@ public record StateFiles(AppliedState state, Mailbox<StateFlusher.Task> flusher)
 
   @Override
   public void flush() {
-    flusher.offer(new StateFlusher.Task.Flush(state.standing()));
+    flusher.offer(new StateFlusher.Task.Flush(state.appliedMetadata()));
   }
 
   @Override

@@ -37,9 +37,9 @@ final class Compaction {
     }
     long target = counters.compacted();
     byte[] from = new HistoryKey(counters.sweptTo(), false).encode();
-    Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(target + 1));
+    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(target + 1));
     try (StateStore.View view = store.view();
-        Cursor cursor = view.scanUncached(Family.HISTORY, from, behind)) {
+        Cursor cursor = view.scanUncached(Family.HISTORY, from, end)) {
       long keyBytes = 0;
       for (int i = 0; i < recordsMax && keyBytes < KEY_BYTES_MAX; i++) {
         if (!cursor.next()) {
@@ -47,10 +47,10 @@ final class Compaction {
         }
         HistoryKey at = HistoryKey.decode(cursor.key());
         HistoryRecord record = HistoryRecord.decode(cursor.value());
-        boolean gone = at.tombstone() && at.revision().main() < target;
-        if (gone || !record.previous().equals(Revision.NONE)) {
+        boolean dropTombstone = at.tombstone() && at.revision().main() < target;
+        if (dropTombstone || !record.previous().equals(Revision.NONE)) {
           byte[] key = record.keyValue().getKey().toByteArray();
-          int count = remove(batch, key, record.previous(), gone ? at : null);
+          int count = remove(batch, key, record.previous(), dropTombstone ? at : null);
           removed.add(count);
           keyBytes += (long) count * key.length;
         }

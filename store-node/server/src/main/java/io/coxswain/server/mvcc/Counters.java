@@ -21,7 +21,7 @@ record Counters(
     long supersededBytes,
     long compactedBytes) {
 
-  static final Counters FRESH = new Counters(1, -1, Revision.NONE, 0, 0, 0);
+  static final Counters INITIAL = new Counters(1, -1, Revision.NONE, 0, 0, 0);
 
   /// The key of the counters in the `META` family.
   private static final byte[] KEY = {'m', 'v', 'c', 'c'};
@@ -32,29 +32,29 @@ record Counters(
 
   byte[] encode() {
     return new Varints(64)
-        .number(revision)
-        .number(compacted)
-        .number(sweptTo.main())
-        .number(sweptTo.sub())
-        .number(writtenBytes)
-        .number(supersededBytes)
-        .number(compactedBytes)
+        .writeLong(revision)
+        .writeLong(compacted)
+        .writeLong(sweptTo.main())
+        .writeLong(sweptTo.sub())
+        .writeLong(writtenBytes)
+        .writeLong(supersededBytes)
+        .writeLong(compactedBytes)
         .toBytes();
   }
 
   /// @param encoded null if the store has no counters yet
   static Counters decode(byte @Nullable [] encoded) {
     if (encoded == null) {
-      return FRESH;
+      return INITIAL;
     }
     Varints.Reader in = new Varints.Reader(encoded, 0);
     return new Counters(
-        in.number(),
-        in.number(),
-        new Revision(in.number(), in.number()),
-        in.number(),
-        in.number(),
-        in.number());
+        in.readLong(),
+        in.readLong(),
+        new Revision(in.readLong(), in.readLong()),
+        in.readLong(),
+        in.readLong(),
+        in.readLong());
   }
 
   /// Returns the size of the records that remain once the last compaction has finished.
@@ -63,35 +63,35 @@ record Counters(
   }
 
   /// Whether all compacted records have been deleted.
-  boolean isSwept() {
+  boolean isCompactionFinished() {
     return sweptTo.main() > compacted;
   }
 
   /// Returns the counters after one more record is written.
   ///
   /// @param stored the size of the record, including its history key
-  /// @param given the size of the records that it supersedes
-  Counters written(long stored, long given) {
+  /// @param superseded the size of the records that it supersedes
+  Counters plusRecord(long stored, long superseded) {
     return new Counters(
         revision,
         compacted,
         sweptTo,
         writtenBytes + stored,
-        supersededBytes + given,
+        supersededBytes + superseded,
         compactedBytes);
   }
 
-  Counters at(long newRevision) {
+  Counters withRevision(long newRevision) {
     return new Counters(
         newRevision, compacted, sweptTo, writtenBytes, supersededBytes, compactedBytes);
   }
 
   /// Returns the counters after a compaction. If the previous sweep has finished, the next one
   /// starts at the previous compacted revision, to delete the tombstones that were kept there.
-  Counters compactedAt(long newCompacted, long bytesGivenUp) {
-    Revision sweepFrom = isSwept() ? new Revision(Math.max(0, compacted), 0) : sweptTo;
+  Counters withCompaction(long newCompacted, long newCompactedBytes) {
+    Revision sweepFrom = isCompactionFinished() ? new Revision(Math.max(0, compacted), 0) : sweptTo;
     return new Counters(
-        revision, newCompacted, sweepFrom, writtenBytes, supersededBytes, bytesGivenUp);
+        revision, newCompacted, sweepFrom, writtenBytes, supersededBytes, newCompactedBytes);
   }
 
   Counters sweptTo(Revision position) {

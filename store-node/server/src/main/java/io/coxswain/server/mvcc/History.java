@@ -32,7 +32,7 @@ final class History {
   }
 
   /// Caches a key-value that has been written to the store.
-  void wrote(Revision revision, KeyValue keyValue) {
+  void addToCache(Revision revision, KeyValue keyValue) {
     cache.put(revision, keyValue);
   }
 
@@ -43,18 +43,18 @@ final class History {
       return cached;
     }
     try {
-      return decoded(revision, store.get(Family.HISTORY, keyOf(revision)));
+      return decodeAndCache(revision, store.get(Family.HISTORY, keyOf(revision)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read revision " + revision, e);
     }
   }
 
   /// Returns the key-value written at a revision. The view must contain that record.
-  KeyValue in(StateStore.View view, Revision revision) {
+  KeyValue read(StateStore.View view, Revision revision) {
     KeyValue found = cache.get(revision);
     try {
       if (found == null) {
-        found = decoded(revision, view.get(Family.HISTORY, keyOf(revision)));
+        found = decodeAndCache(revision, view.get(Family.HISTORY, keyOf(revision)));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read revision " + revision, e);
@@ -70,7 +70,7 @@ final class History {
     return new HistoryKey(revision, false).encode();
   }
 
-  private @Nullable KeyValue decoded(Revision revision, byte @Nullable [] encoded) {
+  private @Nullable KeyValue decodeAndCache(Revision revision, byte @Nullable [] encoded) {
     if (encoded == null) {
       return null;
     }
@@ -92,8 +92,8 @@ final class History {
   private Optional<KeyValue> valueAt(ByteString key, long main) {
     try (StateStore.View view = store.view()) {
       List<KeysAt.Row> rows =
-          new KeysAt.OfIndex(view, main).next(KeyRange.of(key, ByteString.EMPTY), _ -> true);
-      return rows.stream().findFirst().map(row -> in(view, row.meta().modified()));
+          new KeysAt.OfIndex(view, main).nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
+      return rows.stream().findFirst().map(row -> read(view, row.meta().modified()));
     }
   }
 

@@ -33,7 +33,7 @@ final class HistoryCursor implements ChangeCursor {
   @Override
   public boolean next() {
     try {
-      return settle(cursor.next());
+      return advanceToChange(cursor.next());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the history", e);
     }
@@ -42,14 +42,14 @@ final class HistoryCursor implements ChangeCursor {
   @Override
   public boolean skipTo(long main, long sub) {
     try {
-      return settle(cursor.seek(new HistoryKey(new Revision(main, sub), false).encode()));
+      return advanceToChange(cursor.seek(new HistoryKey(new Revision(main, sub), false).encode()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the history", e);
     }
   }
 
   /// Skips revision markers and loads the next change. Returns false if there is none.
-  private boolean settle(boolean positioned) throws IOException {
+  private boolean advanceToChange(boolean positioned) throws IOException {
     change = null;
     for (boolean more = positioned; more; more = cursor.next()) {
       HistoryRecord record = HistoryRecord.decode(cursor.value());
@@ -78,15 +78,15 @@ final class HistoryCursor implements ChangeCursor {
   private Change read(HistoryRecord record) {
     HistoryKey at = HistoryKey.decode(cursor.key());
     long main = at.revision().main();
-    KeyValue seen = record.keyValue();
-    ByteString key = seen.getKey();
+    KeyValue keyValue = record.keyValue();
+    ByteString key = keyValue.getKey();
     if (at.tombstone()) {
-      seen = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
+      keyValue = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
     }
     // The change must not retain the record, which is a second copy of its value, nor the cursor.
     Revision previous = record.previous();
     History source = history;
     return new Change(
-        at.revision(), at.tombstone(), seen, () -> source.previous(key, main, previous));
+        at.revision(), at.tombstone(), keyValue, () -> source.previous(key, main, previous));
   }
 }

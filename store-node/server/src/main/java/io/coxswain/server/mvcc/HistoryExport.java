@@ -34,7 +34,7 @@ public final class HistoryExport {
   /// Returns [#scheduledCompaction()] if all compacted records are deleted, or else empty. Without
   /// this value, etcd repeats the compaction at startup.
   public Optional<ByteString> finishedCompaction() {
-    return scheduledCompaction().filter(_ -> counters.isSwept());
+    return scheduledCompaction().filter(_ -> counters.isCompactionFinished());
   }
 
   /// Scans the records, excluding those of a partly written transaction. The keys are in etcd's

@@ -23,7 +23,7 @@ public final class HistoryImport {
   /// The highest accepted revision, low enough that later writes and bumps cannot overflow.
   private static final long REVISION_MAX = 1L << 62;
 
-  private static final int SWEPT_AT_ONCE = 2000;
+  private static final int COMPACTION_STEP_RECORDS = 2000;
   private static final byte[] NO_KEY = {};
 
   private final KeyTreeEditor keys = new KeyTreeEditor(new KeyTreeBuilder().build());
@@ -31,7 +31,7 @@ public final class HistoryImport {
   private final long bump;
   private long compacted;
   private long compactedBytes;
-  private Counters counters = Counters.FRESH;
+  private Counters counters = Counters.INITIAL;
   private Revision last = Revision.NONE;
   private @Nullable KeyMeta marker;
 
@@ -63,7 +63,7 @@ public final class HistoryImport {
     // A marker can have revision 1, because etcdutl bumps an empty store from revision 0.
     boolean isMarker = stored.getSerializedSize() == 0 && !at.tombstone() && main <= compacted;
     require(
-        at.revision().compareTo(last) > 0 && (isMarker || main > Counters.FRESH.revision()),
+        at.revision().compareTo(last) > 0 && (isMarker || main > Counters.INITIAL.revision()),
         "revisions are out of order");
     require(
         bump > 0 || main <= revision() + 1,
@@ -129,21 +129,21 @@ public final class HistoryImport {
   /// Returns the revision imported so far. It is at least the compacted revision, because
   /// compaction may have removed the newest records.
   public long revision() {
-    return Math.max(Counters.FRESH.revision(), Math.max(last.main(), compacted));
+    return Math.max(Counters.INITIAL.revision(), Math.max(last.main(), compacted));
   }
 
   /// Returns the number of live keys.
-  public long keys() {
+  public long keyCount() {
     return keys.current().size();
   }
 
   /// Returns the bytes of memory that a member needs to index the live keys.
   public long indexBytes() {
-    return index.taken();
+    return index.usedBytes();
   }
 
   /// Passes every live key that has a lease to the visitor, with the lease ID.
-  public void visitLeased(ObjLongConsumer<ByteString> visitor) {
+  public void visitLeasedKeys(ObjLongConsumer<ByteString> visitor) {
     new KeysAt.OfTree(keys.current())
         .visit(
             KeyRange.ALL,
@@ -167,21 +167,26 @@ public final class HistoryImport {
       store.write(batch);
     }
     Revision sweptTo = compactedBytes == 0 ? new Revision(compacted + 1, 0) : Revision.NONE;
-    counters = counters.at(revision()).compactedAt(compacted, compactedBytes).sweptTo(sweptTo);
+    counters =
+        counters
+            .withRevision(revision())
+            .withCompaction(compacted, compactedBytes)
+            .sweptTo(sweptTo);
     do {
       try (StateStore.Batch batch = store.newBatch()) {
-        if (!counters.isSwept()) {
-          counters = Compaction.step(store, batch, counters, SWEPT_AT_ONCE, new LongAdder());
+        if (!counters.isCompactionFinished()) {
+          counters =
+              Compaction.step(store, batch, counters, COMPACTION_STEP_RECORDS, new LongAdder());
         }
         batch.put(Family.META, Counters.key(), counters.encode());
         store.write(batch);
       }
-    } while (!counters.isSwept());
+    } while (!counters.isCompactionFinished());
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

@@ -36,7 +36,7 @@ final class HistoryRecord {
 
   static byte[] encode(Revision previous, long supersededBytes, KeyValue keyValue) {
     Varints header = new Varints(24);
-    header.number(previous.main()).number(previous.sub()).number(supersededBytes);
+    header.writeLong(previous.main()).writeLong(previous.sub()).writeLong(supersededBytes);
     int length = keyValue.getSerializedSize();
     byte[] encoded = Arrays.copyOf(header.toBytes(), header.size() + length);
     try {
@@ -53,15 +53,16 @@ final class HistoryRecord {
   /// @return the updated counters
   static Counters write(
       StateStore.Batch batch,
-      Counters counted,
+      Counters countersBefore,
       byte[] key,
       @Nullable KeyMeta before,
       KeyMeta meta,
       KeyValue stored) {
     HistoryKey historyKey = new HistoryKey(meta.modified(), meta.isTombstone());
     int length = HistoryKey.LENGTH + (meta.isTombstone() ? 1 : 0) + meta.storedBytes();
-    long given = before == null ? 0 : HistoryKey.LENGTH + before.storedBytes();
-    Counters counters = counted.written(length, given + (meta.isTombstone() ? length : 0));
+    long superseded = before == null ? 0 : HistoryKey.LENGTH + before.storedBytes();
+    Counters counters =
+        countersBefore.plusRecord(length, superseded + (meta.isTombstone() ? length : 0));
     Revision replaced = before == null ? Revision.NONE : before.modified();
     batch.put(
         Family.HISTORY, historyKey.encode(), encode(replaced, counters.supersededBytes(), stored));
@@ -73,8 +74,8 @@ final class HistoryRecord {
 
   static HistoryRecord decode(byte[] encoded) {
     Varints.Reader in = new Varints.Reader(encoded, 0);
-    Revision previous = new Revision(in.number(), in.number());
-    long supersededBytes = in.number();
+    Revision previous = new Revision(in.readLong(), in.readLong());
+    long supersededBytes = in.readLong();
     return new HistoryRecord(previous, supersededBytes, encoded, in.position());
   }
 

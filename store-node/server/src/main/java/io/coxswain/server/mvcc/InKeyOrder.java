@@ -17,53 +17,53 @@ final class InKeyOrder implements Iterator<KeyValue> {
   private final RangeQuery query;
   private final KeysAt keys;
   private final Function<Revision, KeyValue> values;
-  private final Queue<byte[]> distant;
-  private final ArrayDeque<Row> ahead = new ArrayDeque<>();
+  private final Queue<byte[]> resumeKeys;
+  private final ArrayDeque<Row> prefetched = new ArrayDeque<>();
   private KeyRange rest;
-  private long left;
+  private long remaining;
 
   /// @param count the number of keys to return, after the query's filters and limit
-  /// @param distant see [Search#distant()]
+  /// @param resumeKeys see [Search#resumeKeys()]
   InKeyOrder(
       RangeQuery query,
       KeysAt keys,
       long count,
-      Queue<byte[]> distant,
+      Queue<byte[]> resumeKeys,
       Function<Revision, KeyValue> values) {
-    this.distant = distant;
+    this.resumeKeys = resumeKeys;
     this.query = query;
     this.keys = keys;
     this.values = values;
-    this.left = count;
+    this.remaining = count;
     this.rest = KeyRange.of(query.key(), query.rangeEnd());
   }
 
   @Override
   public boolean hasNext() {
-    return left > 0;
+    return remaining > 0;
   }
 
   @Override
   public KeyValue next() {
-    if (left == 0) {
+    if (remaining == 0) {
       throw new NoSuchElementException();
     }
-    if (ahead.isEmpty()) {
-      lookAhead();
+    if (prefetched.isEmpty()) {
+      prefetch();
     }
-    left--;
-    return Selection.read(ahead.remove(), query.keysOnly(), values);
+    remaining--;
+    return Selection.read(prefetched.remove(), query.keysOnly(), values);
   }
 
-  private void lookAhead() {
-    ahead.addAll(nextFrom(rest));
-    if (ahead.isEmpty()) {
-      ahead.addAll(nextFrom(rest.startingAt(distant.remove())));
+  private void prefetch() {
+    prefetched.addAll(nextFrom(rest));
+    if (prefetched.isEmpty()) {
+      prefetched.addAll(nextFrom(rest.startingAt(resumeKeys.remove())));
     }
-    rest = rest.after(ahead.getLast().key());
+    rest = rest.after(prefetched.getLast().key());
   }
 
   private List<Row> nextFrom(KeyRange span) {
-    return keys.next(span, row -> Selection.passes(query.filters(), row.meta()));
+    return keys.nextBatch(span, row -> Selection.matches(query.filters(), row.meta()));
   }
 }

@@ -22,7 +22,7 @@ final class IndexKey {
       throw new IllegalArgumentException(
           "more than %d changes in one transaction".formatted(Integer.MAX_VALUE));
     }
-    byte[] encoded = start(key, END, REVISION_BYTES);
+    byte[] encoded = encodePrefix(key, END, REVISION_BYTES);
     ByteBuffer.wrap(encoded, encoded.length - REVISION_BYTES, REVISION_BYTES)
         .putLong(~revision.main())
         .putInt(~(int) revision.sub());
@@ -35,16 +35,16 @@ final class IndexKey {
   }
 
   /// Returns the lower bound of a key's entries. The key need not exist.
-  static byte[] firstOf(byte[] key) {
-    return start(key, END, 0);
+  static byte[] lowerBound(byte[] key) {
+    return encodePrefix(key, END, 0);
   }
 
   /// Returns a bound after all entries of a key and before those of every greater key.
-  static byte[] behind(byte[] key) {
-    return start(key, (byte) (END + 1), 0);
+  static byte[] upperBound(byte[] key) {
+    return encodePrefix(key, (byte) (END + 1), 0);
   }
 
-  /// Whether an index entry belongs to a key, where `first` is the result of [#firstOf] for it.
+  /// Whether an index entry belongs to a key, where `first` is the result of [#lowerBound] for it.
   static boolean belongsTo(byte[] encoded, byte[] first) {
     return encoded.length == first.length + REVISION_BYTES
         && Arrays.equals(encoded, 0, first.length, first, 0, first.length);
@@ -72,12 +72,12 @@ final class IndexKey {
     return new Revision(~revision.getLong(), ~revision.getInt());
   }
 
-  private static byte[] start(byte[] key, byte end, int more) {
+  private static byte[] encodePrefix(byte[] key, byte end, int suffixBytes) {
     int zeros = 0;
     for (byte b : key) {
       zeros += b == 0 ? 1 : 0;
     }
-    byte[] start = new byte[key.length + zeros + 2 + more];
+    byte[] start = new byte[key.length + zeros + 2 + suffixBytes];
     int position = 0;
     for (byte b : key) {
       start[position++] = b;

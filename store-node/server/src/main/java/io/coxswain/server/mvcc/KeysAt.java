@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 
 /// The set of keys that existed at one revision.
 sealed interface KeysAt {
-  int KEYS_AT_ONCE = 200;
-  int KEY_BYTES_AT_ONCE = 64 << 10;
+  int BATCH_KEYS_MAX = 200;
+  int BATCH_KEY_BYTES_MAX = 64 << 10;
 
-  /// [#next] stops after skipping this many consecutive keys.
-  int PASSED_MAX = 1000;
+  /// [#nextBatch] stops after skipping this many consecutive keys.
+  int SKIPPED_MAX = 1000;
 
   /// Passes the keys of a range to the callback in order, until it returns false.
   ///
   /// @return false if the callback stopped the scan
-  boolean look(KeyRange span, Looker looker);
+  boolean scan(KeyRange span, Looker visitor);
 
   /// Returns the number of keys in the range.
   long count(KeyRange span);
 
   /// Whether counting takes no longer than looking up a key.
-  boolean countsAtOnce();
+  boolean hasFastCount();
 
   /// Returns the estimated cost of scanning one key, in the units of [ReadCost#nanos()].
   long nanosPerKey();
@@ -42,36 +42,36 @@ sealed interface KeysAt {
   interface Looker {
     /// @param meta null for a scanned key that did not exist at the revision
     /// @return whether to continue the scan
-    boolean sees(byte[] key, @Nullable KeyMeta meta);
+    boolean visit(byte[] key, @Nullable KeyMeta meta);
   }
 
-  /// Like [#look(KeyRange, Looker)], but omits the keys that did not exist at the revision.
+  /// Like [#scan(KeyRange, Looker)], but omits the keys that did not exist at the revision.
   default boolean visit(KeyRange span, Predicate<Row> visitor) {
-    return look(span, (key, meta) -> meta == null || visitor.test(new Row(key, meta)));
+    return scan(span, (key, meta) -> meta == null || visitor.test(new Row(key, meta)));
   }
 
   /// Returns the first few matching keys of a range. No cursor stays open; the caller continues
   /// with a range that starts after the last returned key.
   ///
-  /// @param wanted selects the keys to return
-  /// @return an empty list if no key matches among the first [#PASSED_MAX] keys
-  default List<Row> next(KeyRange span, Predicate<Row> wanted) {
+  /// @param filter selects the keys to return
+  /// @return an empty list if no key matches among the first [#SKIPPED_MAX] keys
+  default List<Row> nextBatch(KeyRange span, Predicate<Row> filter) {
     List<Row> next = new ArrayList<>();
-    int[] passed = {0};
+    int[] skipped = {0};
     int[] bytes = {0};
-    look(
+    scan(
         span,
         (key, meta) -> {
-          passed[0]++;
+          skipped[0]++;
           Row row = meta == null ? null : new Row(key, meta);
-          if (row != null && wanted.test(row)) {
+          if (row != null && filter.test(row)) {
             next.add(row);
             bytes[0] += key.length;
-            passed[0] = 0;
+            skipped[0] = 0;
           }
-          return next.size() < KEYS_AT_ONCE
-              && bytes[0] < KEY_BYTES_AT_ONCE
-              && passed[0] < PASSED_MAX;
+          return next.size() < BATCH_KEYS_MAX
+              && bytes[0] < BATCH_KEY_BYTES_MAX
+              && skipped[0] < SKIPPED_MAX;
         });
     return next;
   }
@@ -98,10 +98,10 @@ sealed interface KeysAt {
   /// The keys of an in-memory tree. A scan costs O(log n) plus the number of rows.
   record OfTree(KeyTree tree) implements KeysAt {
     @Override
-    public boolean look(KeyRange span, Looker looker) {
+    public boolean scan(KeyRange span, Looker visitor) {
       KeyTree.Walk walk = tree.walk(span);
       while (walk.next()) {
-        if (!looker.sees(walk.key(), walk.meta())) {
+        if (!visitor.visit(walk.key(), walk.meta())) {
           return false;
         }
       }
@@ -109,7 +109,7 @@ sealed interface KeysAt {
     }
 
     @Override
-    public boolean countsAtOnce() {
+    public boolean hasFastCount() {
       return true;
     }
 
@@ -143,7 +143,7 @@ sealed interface KeysAt {
     }
 
     @Override
-    public boolean countsAtOnce() {
+    public boolean hasFastCount() {
       return false;
     }
 
@@ -153,22 +153,23 @@ sealed interface KeysAt {
     }
 
     @Override
-    public boolean look(KeyRange span, Looker looker) {
+    public boolean scan(KeyRange span, Looker visitor) {
       if (span.isEmpty()) {
         return true;
       }
-      Optional<byte[]> end = Optional.ofNullable(span.toBytes()).map(IndexKey::firstOf);
-      try (Cursor cursor = view.scan(Family.KEY_INDEX, IndexKey.firstOf(span.fromBytes()), end)) {
-        boolean there = cursor.next();
-        while (there) {
+      Optional<byte[]> end = Optional.ofNullable(span.toBytes()).map(IndexKey::lowerBound);
+      try (Cursor cursor =
+          view.scan(Family.KEY_INDEX, IndexKey.lowerBound(span.fromBytes()), end)) {
+        boolean positioned = cursor.next();
+        while (positioned) {
           byte[] key = IndexKey.keyOf(cursor.key());
           // The newest entry of the key that is not newer than the revision.
-          there = skipTo(cursor, IndexKey.newestAt(key, revision));
-          boolean wasThere = there && IndexKey.belongsTo(cursor.key(), IndexKey.firstOf(key));
-          if (!looker.sees(key, wasThere ? livingMeta(cursor.value()) : null)) {
+          positioned = skipTo(cursor, IndexKey.newestAt(key, revision));
+          boolean found = positioned && IndexKey.belongsTo(cursor.key(), IndexKey.lowerBound(key));
+          if (!visitor.visit(key, found ? metaIfLive(cursor.value()) : null)) {
             return false;
           }
-          there = there && skipTo(cursor, IndexKey.behind(key));
+          positioned = positioned && skipTo(cursor, IndexKey.upperBound(key));
         }
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read the key index", e);
@@ -176,7 +177,7 @@ sealed interface KeysAt {
       return true;
     }
 
-    private static @Nullable KeyMeta livingMeta(byte[] value) {
+    private static @Nullable KeyMeta metaIfLive(byte[] value) {
       KeyMeta meta = KeyMeta.readFrom(new Varints.Reader(value, 0));
       return meta.isTombstone() ? null : meta;
     }

@@ -31,22 +31,22 @@ final class KvHash {
   private final StateStore.View view;
   private final Published published;
   private final long revision;
-  private final boolean nothingLives;
+  private final boolean noLiveKeys;
 
   /// @param view must be at least as new as `published`, and contain every record visible to it
   KvHash(StateStore.View view, Published published, long revision) {
     this.view = view;
     this.published = published;
     this.revision = revision;
-    this.nothingLives = keysAt(revision).visit(KeyRange.ALL, _ -> false);
+    this.noLiveKeys = keysAt(revision).visit(KeyRange.ALL, _ -> false);
   }
 
   int compute() {
     Milestones progress = Milestones.ofRecords();
     CRC32C crc = new CRC32C();
     crc.update("key".getBytes(StandardCharsets.US_ASCII));
-    Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(revision + 1));
-    try (Cursor cursor = view.scanUncached(Family.HISTORY, HistoryKey.firstOf(0), behind)) {
+    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(revision + 1));
+    try (Cursor cursor = view.scanUncached(Family.HISTORY, HistoryKey.firstOf(0), end)) {
       while (cursor.next()) {
         if (progress.advance(1)) {
           LOG.atInfo()
@@ -55,7 +55,7 @@ final class KvHash {
               .log("still hashing the history");
         }
         HistoryRecord record = HistoryRecord.decode(cursor.value());
-        if (counts(HistoryKey.decode(cursor.key()), record)) {
+        if (isIncluded(HistoryKey.decode(cursor.key()), record)) {
           crc.update(cursor.key());
           record.addMessageTo(crc);
         }
@@ -66,7 +66,7 @@ final class KvHash {
     return (int) crc.getValue();
   }
 
-  private boolean counts(HistoryKey at, HistoryRecord record) {
+  private boolean isIncluded(HistoryKey at, HistoryRecord record) {
     if (at.revision().main() > published.compacted() || record.isRevisionMarker()) {
       return true;
     }
@@ -74,18 +74,19 @@ final class KvHash {
       return false;
     }
     byte[] key = record.keyValue().getKey().toByteArray();
-    KeyMeta now = published.keys().get(key);
-    if (now != null && now.modified().equals(at.revision())) {
+    KeyMeta latest = published.keys().get(key);
+    if (latest != null && latest.modified().equals(at.revision())) {
       return true; // still the latest version, so it was current at both revisions
     }
-    return livesAt(published.compacted(), key, at.revision())
-        && (nothingLives || livesAt(revision, key, at.revision()));
+    return isCurrentAt(published.compacted(), key, at.revision())
+        && (noLiveKeys || isCurrentAt(revision, key, at.revision()));
   }
 
-  private boolean livesAt(long main, byte[] key, Revision modified) {
+  private boolean isCurrentAt(long main, byte[] key, Revision modified) {
     return !keysAt(main)
         .visit(
-            KeyRange.one(ByteString.copyFrom(key)), row -> !row.meta().modified().equals(modified));
+            KeyRange.ofKey(ByteString.copyFrom(key)),
+            row -> !row.meta().modified().equals(modified));
   }
 
   private KeysAt keysAt(long main) {

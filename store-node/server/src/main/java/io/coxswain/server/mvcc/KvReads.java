@@ -35,25 +35,25 @@ public interface KvReads {
   /// Estimates the time of a complete [#visit], as in [ReadCost#nanos()], without reading values.
   ///
   /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
-  long visitNanos(RangeQuery query, long nanosMax);
+  long estimateVisitNanos(RangeQuery query, long nanosMax);
 
   /// Passes the live keys and their sizes to the visitor in key order, until it returns false. It
   /// reads no values.
   ///
-  /// @param behind the key to start after; null to start at the first key
+  /// @param afterKey the key to start after; null to start at the first key
   /// @return false if the visitor stopped the scan
-  boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor);
+  boolean visitSizes(@Nullable ByteString afterKey, SizeVisitor visitor);
 
   /// Receives keys and their sizes.
   interface SizeVisitor {
     /// @param bytes the total size of key, value and metadata
     /// @return whether to continue the scan
-    boolean sees(ByteString key, int bytes);
+    boolean visit(ByteString key, int bytes);
   }
 
   /// Reads a range without a cost limit.
   default RangeAnswer range(RangeQuery query) {
-    return range(query, ReadCost.ANY);
+    return range(query, ReadCost.UNLIMITED);
   }
 
   /// Latest applied revision (1 for an empty store, as in etcd).
@@ -80,8 +80,12 @@ public interface KvReads {
   final class RevisionCompacted extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public RevisionCompacted(long asked, long compacted) {
-      super("revision %d was compacted (up to %d)".formatted(asked, compacted), null, false, false);
+    public RevisionCompacted(long requested, long compacted) {
+      super(
+          "revision %d was compacted (up to %d)".formatted(requested, compacted),
+          null,
+          false,
+          false);
     }
   }
 
@@ -89,9 +93,9 @@ public interface KvReads {
   final class RevisionInFuture extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public RevisionInFuture(long asked, long current) {
+    public RevisionInFuture(long requested, long current) {
       super(
-          "revision %d is greater than the current revision %d".formatted(asked, current),
+          "revision %d is greater than the current revision %d".formatted(requested, current),
           null,
           false,
           false);

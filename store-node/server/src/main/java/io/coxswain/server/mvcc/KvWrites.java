@@ -21,13 +21,13 @@ import io.coxswain.server.world.StateStore;
 public interface KvWrites {
 
   /// The size of the chunks in which a large transaction is written.
-  long PIECE_BYTES = 1 << 20;
+  long CHUNK_BYTES = 1 << 20;
 
   /// Begins applying one request into a batch.
   WriteTxn begin(StateStore.Batch batch);
 
   /// Begins a transaction that may change any amount of data, and writes it in chunks if needed.
-  WriteTxn beginInPieces(StateStore.Batch batch, PieceWriter pieces);
+  WriteTxn beginChunked(StateStore.Batch batch, PieceWriter chunkWriter);
 
   /// Compacts the history below a revision. Call it between transactions. The next [#seal] stores
   /// the compacted revision, and the next [#publish()] makes it visible. [#compactStep] deletes the

@@ -54,7 +54,7 @@ public final class MvccStore implements KvReads, KvWrites {
   private final Working working;
   private final OpenScans scans = new OpenScans();
   private final PageCounts pages = new PageCounts();
-  private final RangeReader valuesNow = new RangeReader(this::valueNow, pages);
+  private final RangeReader currentReader = new RangeReader(this::currentValue, pages);
   private volatile Published published;
   private volatile TenantSpace tenantSpace;
 
@@ -64,14 +64,14 @@ public final class MvccStore implements KvReads, KvWrites {
       IndexBytes index,
       Counters counters,
       long cacheBytesMax,
-      StoreStats tally)
+      StoreStats stats)
       throws IOException {
     KeyTree keys = loaded.build();
     this.store = store;
     this.published = Published.of(keys, counters);
     this.history = new History(store, new ValueCache(cacheBytesMax), () -> published.compacted());
     this.recent = new RecentTrees(history, index);
-    this.working = new Working(store, history, keys, index, counters, tally);
+    this.working = new Working(store, history, keys, index, counters, stats);
     working.tenants().load();
     this.tenantSpace = working.tenants().publish(keys);
   }
@@ -81,18 +81,18 @@ public final class MvccStore implements KvReads, KvWrites {
     return open(store, new StoreStats(), MemoryPlan.DEFAULT, LeaseRepair.NONE);
   }
 
-  /// Like [#open(StateStore)], and adds the store's statistics to `tally`.
+  /// Like [#open(StateStore)], and adds the store's statistics to `stats`.
   ///
   /// @param memory the budget for the key index and the value cache; RocksDB's block cache is
   ///     separate
   public static MvccStore open(
-      StateStore store, StoreStats tally, MemoryPlan memory, LeaseRepair leases)
+      StateStore store, StoreStats stats, MemoryPlan memory, LeaseRepair leases)
       throws IOException {
     Counters counters = Counters.decode(store.get(Family.META, Counters.key()));
     UnfinishedTxn.remove(store, counters.revision(), leases);
     IndexBytes index = new IndexBytes(memory);
     long cacheBytes = memory.cacheBytes() / 2;
-    return new MvccStore(store, load(store, index), index, counters, cacheBytes, tally);
+    return new MvccStore(store, load(store, index), index, counters, cacheBytes, stats);
   }
 
   private static KeyTreeBuilder load(StateStore store, IndexBytes index) throws IOException {
@@ -110,7 +110,7 @@ public final class MvccStore implements KvReads, KvWrites {
           continue; // an older revision of the same key
         }
         byte[] key = IndexKey.keyOf(entry);
-        first = IndexKey.firstOf(key);
+        first = IndexKey.lowerBound(key);
         KeyMeta newest = KeyMeta.readFrom(new Varints.Reader(cursor.value(), 0));
         if (!newest.isTombstone()) {
           builder.append(key, newest);
@@ -122,10 +122,11 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
-    KeyRange span = behind == null ? KeyRange.ALL : KeyRange.ALL.after(behind.toByteArray());
+  public boolean visitSizes(@Nullable ByteString afterKey, SizeVisitor visitor) {
+    KeyRange span = afterKey == null ? KeyRange.ALL : KeyRange.ALL.after(afterKey.toByteArray());
     return new KeysAt.OfTree(published.keys())
-        .visit(span, row -> visitor.sees(ByteString.copyFrom(row.key()), row.meta().storedBytes()));
+        .visit(
+            span, row -> visitor.visit(ByteString.copyFrom(row.key()), row.meta().storedBytes()));
   }
 
   @Override
@@ -144,13 +145,13 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   /// Returns the number of live keys.
-  public long keys() {
+  public long keyCount() {
     return published.keys().size();
   }
 
   /// Returns the approximate memory used by the index of live keys. Thread-safe.
   public long indexBytes() {
-    return working.index().taken();
+    return working.index().usedBytes();
   }
 
   /// Returns the size of the key-value cache. Thread-safe.
@@ -164,8 +165,8 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   /// Whether all compacted records have been deleted. Thread-safe.
-  public boolean isSwept() {
-    return published.swept();
+  public boolean isCompactionFinished() {
+    return published.compactionFinished();
   }
 
   @Override
@@ -177,10 +178,10 @@ public final class MvccStore implements KvReads, KvWrites {
   public RangeScan scan(RangeQuery query, long heldBytesMax) {
     while (true) {
       Published now = published;
-      refuseUnreadable(query.revision(), now);
+      requireReadable(query.revision(), now);
       StateStore.View view = store.view();
       try {
-        refuseCompacted(query.revision(), published);
+        requireNotCompacted(query.revision(), published);
         if (published.compacted() <= now.revision()) {
           return scans.add(scan(query, heldBytesMax, now, view));
         }
@@ -194,8 +195,8 @@ public final class MvccStore implements KvReads, KvWrites {
 
   private RangeScan scan(RangeQuery query, long heldBytesMax, Published now, StateStore.View view) {
     boolean current = query.revision() <= 0 || query.revision() == now.revision();
-    KeysAt keys = current ? new KeysAt.OfTree(now.keys()) : keysThen(view, query, now);
-    return new RangeReader(revision -> history.in(view, revision), pages)
+    KeysAt keys = current ? new KeysAt.OfTree(now.keys()) : historicalKeys(view, query, now);
+    return new RangeReader(revision -> history.read(view, revision), pages)
         .scan(query, keys, now.revision(), heldBytesMax, view);
   }
 
@@ -210,8 +211,8 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public long visitNanos(RangeQuery query, long nanosMax) {
-    return read(query, (reader, keys, _) -> reader.visitNanos(query, keys, nanosMax));
+  public long estimateVisitNanos(RangeQuery query, long nanosMax) {
+    return read(query, (reader, keys, _) -> reader.estimateVisitNanos(query, keys, nanosMax));
   }
 
   /// A read operation on the keys of one revision.
@@ -223,11 +224,11 @@ public final class MvccStore implements KvReads, KvWrites {
   private <T> T read(RangeQuery query, Reading<T> reading) {
     while (true) {
       Published now = published;
-      refuseUnreadable(query.revision(), now);
+      requireReadable(query.revision(), now);
       try {
         return query.revision() <= 0 || query.revision() == now.revision()
-            ? reading.read(valuesNow, new KeysAt.OfTree(now.keys()), now.revision())
-            : readBack(query, now, reading);
+            ? reading.read(currentReader, new KeysAt.OfTree(now.keys()), now.revision())
+            : readHistorical(query, now, reading);
       } catch (Overtaken e) {
         // If this state was compacted during the read, retry with the newer one. Otherwise the
         // missing record means that the store is corrupt.
@@ -239,20 +240,22 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  private <T> T readBack(RangeQuery query, Published now, Reading<T> reading) {
+  private <T> T readHistorical(RangeQuery query, Published now, Reading<T> reading) {
     try (StateStore.View view = store.view()) {
       // A compaction is published before its records are deleted. So if this check passes, the view
       // contains the revision.
-      refuseCompacted(query.revision(), published);
-      RangeReader inView = new RangeReader(revision -> history.in(view, revision), pages);
-      return reading.read(inView, keysThen(view, query, now), now.revision());
+      requireNotCompacted(query.revision(), published);
+      RangeReader inView = new RangeReader(revision -> history.read(view, revision), pages);
+      return reading.read(inView, historicalKeys(view, query, now), now.revision());
     }
   }
 
-  private KeysAt keysThen(StateStore.View view, RangeQuery query, Published now) {
+  private KeysAt historicalKeys(StateStore.View view, RangeQuery query, Published now) {
     KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
     KeyTree then =
-        recent.suits(span, query.revision(), now) ? recent.at(view, query.revision(), now) : null;
+        recent.isCheaperThanIndex(span, query.revision(), now)
+            ? recent.treeAt(view, query.revision(), now)
+            : null;
     return then == null ? new KeysAt.OfIndex(view, query.revision()) : new KeysAt.OfTree(then);
   }
 
@@ -264,11 +267,11 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   /// Closes every scan, so that the state store can be closed.
-  public void endScans() {
-    scans.end();
+  public void closeScans() {
+    scans.closeAll();
   }
 
-  private KeyValue valueNow(Revision revision) {
+  private KeyValue currentValue(Revision revision) {
     KeyValue found = history.find(revision);
     if (found == null) {
       throw new Overtaken();
@@ -276,14 +279,14 @@ public final class MvccStore implements KvReads, KvWrites {
     return found;
   }
 
-  private static void refuseUnreadable(long revision, Published now) {
+  private static void requireReadable(long revision, Published now) {
     if (revision > now.revision()) {
       throw new RevisionInFuture(revision, now.revision());
     }
-    refuseCompacted(revision, now);
+    requireNotCompacted(revision, now);
   }
 
-  private static void refuseCompacted(long revision, Published now) {
+  private static void requireNotCompacted(long revision, Published now) {
     if (revision > 0 && revision < now.compacted()) {
       throw new RevisionCompacted(revision, now.compacted());
     }
@@ -297,7 +300,7 @@ public final class MvccStore implements KvReads, KvWrites {
     Published now = published;
     StateStore.View view = store.view();
     try {
-      refuseCompacted(Math.max(1, fromRevision), published);
+      requireNotCompacted(Math.max(1, fromRevision), published);
       return new HistoryCursor(history, view, Math.max(0, fromRevision), now.revision());
     } catch (RuntimeException e) {
       view.close();
@@ -320,10 +323,10 @@ public final class MvccStore implements KvReads, KvWrites {
         if (revision > now.revision()) {
           throw new RevisionInFuture(revision, now.revision());
         }
-        refuseCompacted(revision, now);
-        long asked = revision <= 0 ? now.revision() : revision;
-        int hash = new KvHash(view, now, asked).compute();
-        return new HashAnswer(hash, now.compacted(), asked, now.revision());
+        requireNotCompacted(revision, now);
+        long hashRevision = revision <= 0 ? now.revision() : revision;
+        int hash = new KvHash(view, now, hashRevision).compute();
+        return new HashAnswer(hash, now.compacted(), hashRevision, now.revision());
       }
     }
   }
@@ -334,8 +337,8 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public WriteTxn beginInPieces(StateStore.Batch batch, PieceWriter pieces) {
-    return working.begin(batch, pieces);
+  public WriteTxn beginChunked(StateStore.Batch batch, PieceWriter chunkWriter) {
+    return working.begin(batch, chunkWriter);
   }
 
   @Override
@@ -350,12 +353,12 @@ public final class MvccStore implements KvReads, KvWrites {
 
   @Override
   public boolean compactStep(StateStore.Batch batch, int recordsMax) {
-    return working.sweep(batch, recordsMax);
+    return working.compactStep(batch, recordsMax);
   }
 
   @Override
   public boolean compactionPending() {
-    return working.sweepPending();
+    return working.compactionPending();
   }
 
   @Override
@@ -366,7 +369,7 @@ public final class MvccStore implements KvReads, KvWrites {
   @Override
   public void publish() {
     published = working.publish();
-    recent.published(published.revision());
+    recent.evictIfStale(published.revision());
     tenantSpace = working.tenants().publish(published.keys());
   }
 

@@ -7,11 +7,11 @@ import java.util.List;
 /// open scan prevents the store from closing, and closing must not wait for clients. Thread-safe.
 final class OpenScans {
   private final List<Scan> open = new ArrayList<>();
-  private boolean ended;
+  private boolean closed;
 
-  /// @throws RangeScan.StateReplaced after [#end()]; the scan is then closed
+  /// @throws RangeScan.StateReplaced after [#closeAll()]; the scan is then closed
   synchronized <S extends Scan> S add(S scan) {
-    if (ended) {
+    if (closed) {
       scan.close();
       throw new RangeScan.StateReplaced();
     }
@@ -21,8 +21,8 @@ final class OpenScans {
   }
 
   /// Closes all open scans and rejects new ones.
-  synchronized void end() {
-    ended = true;
+  synchronized void closeAll() {
+    closed = true;
     open.forEach(Scan::close);
     open.clear();
   }

@@ -56,7 +56,7 @@ final class Pending {
   }
 
   /// Returns the tree at an earlier revision. All changes after that revision must be pending.
-  KeyTree rewound(KeyTree current, long revision) {
+  KeyTree rewind(KeyTree current, long revision) {
     KeyTreeEditor editor = new KeyTreeEditor(current);
     for (Entry entry : entries.reversed()) {
       if (entry.revision.main() <= revision) {
@@ -68,17 +68,17 @@ final class Pending {
         editor.put(entry.key, entry.before);
       }
     }
-    return editor.tree();
+    return editor.snapshot();
   }
 
   /// Clears the pending changes, after they have been written to the state store.
   ///
   /// @param history caches the values, which are likely to be read soon
-  void passTo(History history) {
+  void drainTo(History history) {
     for (Entry entry : entries) {
       KeyValue value = values.get(entry.revision);
       if (value != null && value.getVersion() > 0) {
-        history.wrote(entry.revision, value);
+        history.addToCache(entry.revision, value);
       }
     }
     entries.clear();

@@ -6,8 +6,9 @@ import io.coxswain.server.mvcc.index.KeyTree;
 ///
 /// @param compacted the compacted revision; -1 if never compacted
 /// @param logicalBytes see [Counters#logicalBytes()]
-/// @param swept whether all compacted records have been deleted
-record Published(KeyTree keys, long revision, long compacted, long logicalBytes, boolean swept) {
+/// @param compactionFinished whether all compacted records have been deleted
+record Published(
+    KeyTree keys, long revision, long compacted, long logicalBytes, boolean compactionFinished) {
 
   static Published of(KeyTree keys, Counters counters) {
     return new Published(
@@ -15,6 +16,6 @@ record Published(KeyTree keys, long revision, long compacted, long logicalBytes,
         counters.revision(),
         counters.compacted(),
         counters.logicalBytes(),
-        counters.isSwept());
+        counters.isCompactionFinished());
   }
 }

@@ -34,7 +34,7 @@ final class RangeReader {
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
-    return new RangeAnswer(revision, selection.answer(), selection.more(), search.count());
+    return new RangeAnswer(revision, selection.keyValues(), selection.hasMore(), search.count());
   }
 
   /// Starts an incremental read of a result of any size.
@@ -43,15 +43,15 @@ final class RangeReader {
   /// @param view the source of the values; closed together with the scan
   RangeScan scan(
       RangeQuery query, KeysAt keys, long revision, long heldBytesMax, StateStore.View view) {
-    Selection selection = Selection.inPieces(query, heldBytesMax, values);
+    Selection selection = Selection.streaming(query, heldBytesMax, values);
     Search search = search(query, keys, selection, counts(query, revision));
     return new RangeScan(
         () ->
             search.step(ReadCost.STEP_NANOS)
                 ? new RangeScan.Found(
                     new RangeScan.Summary(
-                        revision, search.count(), selection.more(), selection.messageBytes()),
-                    selection.pieces(keys, search.distant()))
+                        revision, search.count(), selection.hasMore(), selection.messageBytes()),
+                    selection.iterator(keys, search.resumeKeys()))
                 : null,
         view::close);
   }
@@ -63,7 +63,7 @@ final class RangeReader {
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
-    return new ReadCost(selection.peakBytes(), search.spent());
+    return new ReadCost(selection.peakBytes(), search.spentNanos());
   }
 
   private KnownCounts counts(RangeQuery query, long revision) {
@@ -87,13 +87,13 @@ final class RangeReader {
   /// Estimates the time of a complete [#visit].
   ///
   /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
-  long visitNanos(RangeQuery query, KeysAt keys, long nanosMax) {
+  long estimateVisitNanos(RangeQuery query, KeysAt keys, long nanosMax) {
     KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
-    if (query.keysOnly() && keys.countsAtOnce()) {
+    if (query.keysOnly() && keys.hasFastCount()) {
       return keys.count(span) * keys.nanosPerKey();
     }
     long[] nanos = {0};
-    keys.look(
+    keys.scan(
         span,
         (_, meta) -> {
           nanos[0] += keys.nanosPerKey();

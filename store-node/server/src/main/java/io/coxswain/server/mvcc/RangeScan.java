@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class RangeScan implements Scan {
   private final Supplier<@Nullable Found> search;
   private @Nullable Found found;
-  private final Runnable letGo;
+  private final Runnable release;
   private boolean closed;
 
   /// The parts of the response that are known before any value is read.
@@ -30,10 +30,10 @@ public final class RangeScan implements Scan {
 
   /// @param search runs one step of the search, short enough for a shared thread; returns null
   ///     until the search is complete
-  /// @param letGo called once, when the scan is closed
-  public RangeScan(Supplier<@Nullable Found> search, Runnable letGo) {
+  /// @param release called once, when the scan is closed
+  public RangeScan(Supplier<@Nullable Found> search, Runnable release) {
     this.search = search;
-    this.letGo = letGo;
+    this.release = release;
   }
 
   /// Searches for the keys of the result, for at most a few milliseconds.
@@ -53,10 +53,10 @@ public final class RangeScan implements Scan {
 
   /// Returns the summary. Valid only after [#prepare()] has returned true.
   public synchronized Summary summary() {
-    return found().summary();
+    return requirePrepared().summary();
   }
 
-  private Found found() {
+  private Found requirePrepared() {
     Found known = found;
     if (known == null) {
       throw new IllegalStateException("the scan has not been prepared");
@@ -71,7 +71,7 @@ public final class RangeScan implements Scan {
     if (closed) {
       throw new StateReplaced();
     }
-    Iterator<KeyValue> keyValues = found().keyValues();
+    Iterator<KeyValue> keyValues = requirePrepared().keyValues();
     return keyValues.hasNext() ? keyValues.next() : null;
   }
 
@@ -80,7 +80,7 @@ public final class RangeScan implements Scan {
     if (!closed) {
       closed = true;
       found = found == null ? null : new Found(found.summary(), Collections.emptyIterator());
-      letGo.run();
+      release.run();
     }
   }
 

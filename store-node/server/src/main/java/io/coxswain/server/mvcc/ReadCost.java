@@ -7,7 +7,7 @@ package io.coxswain.server.mvcc;
 ///     has the same cost on every machine
 public record ReadCost(long bytes, long nanos) {
   /// A limit that no read exceeds.
-  public static final ReadCost ANY = new ReadCost(Long.MAX_VALUE, Long.MAX_VALUE);
+  public static final ReadCost UNLIMITED = new ReadCost(Long.MAX_VALUE, Long.MAX_VALUE);
 
   /// The longest that one step of a read may occupy a thread shared with other requests.
   public static final long STEP_NANOS = 2_000_000;

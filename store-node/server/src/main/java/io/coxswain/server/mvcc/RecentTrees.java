@@ -35,13 +35,13 @@ final class RecentTrees {
 
   private final History history;
   private final IndexBytes index;
-  private volatile @Nullable Kept kept;
+  private volatile @Nullable Kept cached;
 
-  /// @param replacedMax the tree is evicted when [IndexBytes#replaced()] exceeds this value
+  /// @param replacedMax the tree is evicted when [IndexBytes#replacedBytes()] exceeds this value
   private record Kept(long revision, KeyTree keys, long replacedMax) {}
 
   /// The newest revision whose reconstruction exceeded a limit. No older revision is tried.
-  private volatile long tooFar;
+  private volatile long tooCostlyRevision;
 
   RecentTrees(History history, IndexBytes index) {
     this.history = history;
@@ -49,53 +49,54 @@ final class RecentTrees {
   }
 
   /// Whether reconstructing the tree is cheaper than scanning the range in the key index on disk.
-  boolean suits(KeyRange span, long revision, Published now) {
-    Kept last = kept;
+  boolean isCheaperThanIndex(KeyRange span, long revision, Published now) {
+    Kept last = cached;
     long back = now.revision() - revision;
     return back <= REVISIONS_BACK_MAX
-        && revision > tooFar
+        && revision > tooCostlyRevision
         && (now.keys().count(span) > back || (last != null && last.revision == revision));
   }
 
   /// Returns the tree of an older revision, or null if that would exceed the memory or time limit.
   ///
   /// @param view must contain the history from `revision` to the revision of `now`
-  @Nullable KeyTree at(StateStore.View view, long revision, Published now) {
-    Kept last = kept;
+  @Nullable KeyTree treeAt(StateStore.View view, long revision, Published now) {
+    Kept last = cached;
     if (last != null && last.revision == revision) {
       return last.keys;
     }
-    Kept made = takeBack(view, revision, now);
-    if (made == null) {
-      tooFar = Math.max(tooFar, revision);
+    Kept reconstructed = reconstruct(view, revision, now);
+    if (reconstructed == null) {
+      tooCostlyRevision = Math.max(tooCostlyRevision, revision);
       return null;
     }
-    kept = made;
-    return made.keys;
+    cached = reconstructed;
+    return reconstructed.keys;
   }
 
   /// Evicts the cached tree if it is too old or retains too much memory.
-  void published(long revision) {
-    Kept last = kept;
+  void evictIfStale(long revision) {
+    Kept last = cached;
     if (last != null
-        && (revision - last.revision > REVISIONS_BACK_MAX || index.replaced() > last.replacedMax)) {
-      kept = null;
+        && (revision - last.revision > REVISIONS_BACK_MAX
+            || index.replacedBytes() > last.replacedMax)) {
+      cached = null;
     }
   }
 
-  private @Nullable Kept takeBack(StateStore.View view, long revision, Published now) {
-    long replacedBefore = index.replaced();
+  private @Nullable Kept reconstruct(StateStore.View view, long revision, Published now) {
+    long replacedBefore = index.replacedBytes();
     long bytesLeft = BYTES_BACK_MAX;
     KeyTreeEditor editor = new KeyTreeEditor(now.keys());
     Set<ByteString> seen = new HashSet<>();
     long nanos = 0;
     byte[] from = HistoryKey.firstOf(revision + 1);
-    Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(now.revision() + 1));
-    try (Cursor cursor = view.scan(Family.HISTORY, from, behind)) {
+    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(now.revision() + 1));
+    try (Cursor cursor = view.scan(Family.HISTORY, from, end)) {
       while (cursor.next()) {
         HistoryRecord record = HistoryRecord.decode(cursor.value());
         ByteString key = record.keyValue().getKey();
-        bytesLeft -= index.ofChange(key.size());
+        bytesLeft -= index.bytesPerChange(key.size());
         if (bytesLeft < 0) {
           return null;
         }
@@ -110,7 +111,7 @@ final class RecentTrees {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the history", e);
     }
-    return new Kept(revision, editor.tree(), replacedBefore + bytesLeft);
+    return new Kept(revision, editor.snapshot(), replacedBefore + bytesLeft);
   }
 
   /// @return the estimated time spent, as in [ReadCost#nanos()]
@@ -119,11 +120,11 @@ final class RecentTrees {
       editor.remove(key);
       return 0;
     }
-    KeyValue was = history.in(view, previous);
-    int bytes = was.getSerializedSize();
+    KeyValue old = history.read(view, previous);
+    int bytes = old.getSerializedSize();
     editor.put(
         key,
-        new KeyMeta(was.getCreateRevision(), previous, was.getVersion(), was.getLease(), bytes));
+        new KeyMeta(old.getCreateRevision(), previous, old.getVersion(), old.getLease(), bytes));
     return ReadCost.nanosOfValue(bytes);
   }
 }

@@ -16,16 +16,16 @@ final class Search {
   /// Null for a count-only query.
   private final @Nullable Selection selection;
 
-  /// The matching keys that follow a long run of skipped keys; see [#distant()].
-  private final Queue<byte[]> distant = new ArrayDeque<>();
+  /// The matching keys that follow a long run of skipped keys; see [#resumeKeys()].
+  private final Queue<byte[]> resumeKeys = new ArrayDeque<>();
 
   private KeyRange rest;
   private byte[] last = {};
-  private boolean choosing;
-  private boolean over;
-  private long spent;
+  private boolean selecting;
+  private boolean finished;
+  private long spentNanos;
   private long count;
-  private int passed;
+  private int skipped;
 
   private final KnownCounts pages;
   private OptionalLong knownCount = OptionalLong.empty();
@@ -40,7 +40,7 @@ final class Search {
     this.query = query;
     this.keys = keys;
     this.selection = selection;
-    this.choosing = selection != null;
+    this.selecting = selection != null;
     this.rest = KeyRange.of(query.key(), query.rangeEnd());
   }
 
@@ -49,24 +49,24 @@ final class Search {
   /// @param nanosMax the time budget, as in [ReadCost#nanos()]
   /// @return whether the search is complete
   boolean step(long nanosMax) {
-    long before = spent;
-    if (!over && isLooking()) {
-      over =
-          keys.look(
+    long before = spentNanos;
+    if (!finished && needsMoreKeys()) {
+      finished =
+          keys.scan(
               rest,
               (key, meta) -> {
                 last = key;
-                take(key, meta);
-                return isLooking() && spent - before <= nanosMax;
+                processKey(key, meta);
+                return needsMoreKeys() && spentNanos - before <= nanosMax;
               });
-      if (!over && isLooking()) {
+      if (!finished && needsMoreKeys()) {
         rest = rest.after(last);
         return false;
       }
     }
-    if (!over) {
+    if (!finished) {
       count = knownCount.orElseGet(() -> keys.count(KeyRange.of(query.key(), query.rangeEnd())));
-      over = true;
+      finished = true;
     }
     if (nextPage != null) {
       pages.remember(nextPage, count - countBeforeNextPage);
@@ -74,33 +74,33 @@ final class Search {
     return true;
   }
 
-  private boolean isLooking() {
-    return choosing || (!keys.countsAtOnce() && knownCount.isEmpty());
+  private boolean needsMoreKeys() {
+    return selecting || (!keys.hasFastCount() && knownCount.isEmpty());
   }
 
-  private void take(byte[] key, @Nullable KeyMeta meta) {
-    spent += keys.nanosPerKey();
-    passed++;
+  private void processKey(byte[] key, @Nullable KeyMeta meta) {
+    spentNanos += keys.nanosPerKey();
+    skipped++;
     if (meta == null) {
       return;
     }
-    if (count == 0 && !keys.countsAtOnce()) {
+    if (count == 0 && !keys.hasFastCount()) {
       knownCount = pages.find(key);
     }
     count++;
-    if (choosing && selection != null) {
-      long before = selection.matching();
-      choosing = selection.offer(new Row(key, meta));
-      if (!choosing) {
+    if (selecting && selection != null) {
+      long before = selection.matchCount();
+      selecting = selection.offer(new Row(key, meta));
+      if (!selecting) {
         nextPage = key;
         countBeforeNextPage = count - 1;
       }
-      if (selection.matching() > before) {
-        spent += selection.readsToChoose() ? ReadCost.nanosOfValue(meta.storedBytes()) : 0;
-        if (passed > KeysAt.PASSED_MAX) {
-          distant.add(key);
+      if (selection.matchCount() > before) {
+        spentNanos += selection.sortsByValue() ? ReadCost.nanosOfValue(meta.storedBytes()) : 0;
+        if (skipped > KeysAt.SKIPPED_MAX) {
+          resumeKeys.add(key);
         }
-        passed = 0;
+        skipped = 0;
       }
     }
   }
@@ -111,13 +111,13 @@ final class Search {
   }
 
   /// Returns the estimated time spent so far, as in [ReadCost#nanos()].
-  long spent() {
-    return spent;
+  long spentNanos() {
+    return spentNanos;
   }
 
-  /// Returns the keys at which to resume when [KeysAt#next] stops in a long run of skipped keys.
+  /// Returns the keys at which to resume when [KeysAt#nextBatch] stops in a long run of skipped keys.
   /// Valid once the search is complete.
-  Queue<byte[]> distant() {
-    return distant;
+  Queue<byte[]> resumeKeys() {
+    return resumeKeys;
   }
 }

@@ -36,7 +36,7 @@ final class Selection {
   private final long bytesMax;
   private final Function<Revision, KeyValue> values;
   private final boolean byValue;
-  private final boolean cutFirst;
+  private final boolean limitBeforeSort;
   private final long limit;
   private final List<Chosen> inOrder = new ArrayList<>();
 
@@ -50,7 +50,7 @@ final class Selection {
 
   /// Whether the values are read later, one at a time. If so, only the data needed for sorting is
   /// retained, and the serialized size of the result is computed.
-  private final boolean inPieces;
+  private final boolean streaming;
 
   private long messageBytes;
 
@@ -66,15 +66,15 @@ final class Selection {
   }
 
   private Selection(
-      RangeQuery query, long bytesMax, Function<Revision, KeyValue> values, boolean inPieces) {
-    this.inPieces = inPieces;
+      RangeQuery query, long bytesMax, Function<Revision, KeyValue> values, boolean streaming) {
+    this.streaming = streaming;
     this.query = query;
     this.bytesMax = bytesMax;
     this.values = values;
     this.limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
     this.byValue = query.target() == Target.VALUE;
     boolean keyOrder = query.target() == Target.KEY && query.order() != Order.DESCENDING;
-    this.cutFirst =
+    this.limitBeforeSort =
         keyOrder || (query.order() == Order.NONE && query.filters().equals(Filters.NONE));
     this.order = order(query);
     this.worstFirst = keyOrder ? null : new PriorityQueue<>(order.reversed());
@@ -83,7 +83,7 @@ final class Selection {
   /// Creates a selection for a result that is streamed.
   ///
   /// @param bytesMax the memory limit for sorting
-  static Selection inPieces(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
+  static Selection streaming(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
     return new Selection(query, bytesMax, values, true);
   }
 
@@ -92,41 +92,41 @@ final class Selection {
   /// @return whether later keys can still affect the result
   /// @throws AnswerTooLarge if the selected rows exceed the memory limit
   boolean offer(Row row) {
-    if (!passes(query.filters(), row.meta())) {
+    if (!matches(query.filters(), row.meta())) {
       return true;
     }
     long position = matching++;
     if (worstFirst == null) {
       Chosen next = new Chosen(position, row, null);
-      if (position < limit && inPieces) {
+      if (position < limit && streaming) {
         messageBytes += fieldBytes(next);
       } else if (position < limit) {
-        take(next);
+        reserveMemory(next);
         inOrder.add(next);
       }
     } else {
-      sortIn(
+      offerToHeap(
           new Chosen(position, row, byValue ? values.apply(row.meta().modified()) : null),
           worstFirst);
     }
-    return !cutFirst || matching <= limit;
+    return !limitBeforeSort || matching <= limit;
   }
 
-  private void sortIn(Chosen candidate, PriorityQueue<Chosen> chosen) {
+  private void offerToHeap(Chosen candidate, PriorityQueue<Chosen> chosen) {
     if (chosen.size() == limit) {
       if (order.compare(candidate, chosen.element()) >= 0) {
         return;
       }
       Chosen last = chosen.remove();
       bytes -= sizeOf(last.row);
-      messageBytes -= inPieces ? fieldBytes(last) : 0;
+      messageBytes -= streaming ? fieldBytes(last) : 0;
     }
-    take(candidate);
-    messageBytes += inPieces ? fieldBytes(candidate) : 0;
+    reserveMemory(candidate);
+    messageBytes += streaming ? fieldBytes(candidate) : 0;
     chosen.add(candidate);
   }
 
-  private void take(Chosen next) {
+  private void reserveMemory(Chosen next) {
     bytes += sizeOf(next.row);
     peakBytes = Math.max(peakBytes, bytes);
     if (bytes > bytesMax) {
@@ -137,7 +137,7 @@ final class Selection {
   /// Returns the heap size of a selected row. Its value counts only if it is needed for sorting or
   /// for a result that is built in memory.
   private long sizeOf(Row row) {
-    boolean withValue = byValue || !(query.keysOnly() || inPieces);
+    boolean withValue = byValue || !(query.keysOnly() || streaming);
     return (long) ROW_BYTES + row.key().length + (withValue ? row.meta().storedBytes() : 0);
   }
 
@@ -156,11 +156,11 @@ final class Selection {
   }
 
   /// How many keys have passed the filters.
-  long matching() {
+  long matchCount() {
     return matching;
   }
 
-  boolean readsToChoose() {
+  boolean sortsByValue() {
     return byValue;
   }
 
@@ -170,26 +170,26 @@ final class Selection {
   }
 
   /// Whether the limit truncated the result.
-  boolean more() {
+  boolean hasMore() {
     return matching > limit;
   }
 
   /// Returns the selected key-values in the requested order.
-  List<KeyValue> answer() {
-    return chosen().map(this::keyValue).toList();
+  List<KeyValue> keyValues() {
+    return selectedRows().map(this::keyValue).toList();
   }
 
-  /// Like [#answer()], but loads each key-value on demand.
+  /// Like [#keyValues()], but loads each key-value on demand.
   ///
   /// @param keys the keys that were searched
-  /// @param distant see [Search#distant()]
-  Iterator<KeyValue> pieces(KeysAt keys, Queue<byte[]> distant) {
+  /// @param resumeKeys see [Search#resumeKeys()]
+  Iterator<KeyValue> iterator(KeysAt keys, Queue<byte[]> resumeKeys) {
     return worstFirst == null
-        ? new InKeyOrder(query, keys, Math.min(matching, limit), distant, values)
-        : chosen().map(this::keyValue).iterator();
+        ? new InKeyOrder(query, keys, Math.min(matching, limit), resumeKeys, values)
+        : selectedRows().map(this::keyValue).iterator();
   }
 
-  private Stream<Chosen> chosen() {
+  private Stream<Chosen> selectedRows() {
     List<Chosen> chosen = inOrder;
     if (worstFirst != null) {
       chosen = new ArrayList<>(worstFirst);
@@ -221,7 +221,7 @@ final class Selection {
         .build();
   }
 
-  static boolean passes(Filters filters, KeyMeta meta) {
+  static boolean matches(Filters filters, KeyMeta meta) {
     return filters.equals(Filters.NONE)
         || (within(meta.modified().main(), filters.minMod(), filters.maxMod())
             && within(meta.created(), filters.minCreate(), filters.maxCreate()));

@@ -7,10 +7,10 @@ import io.coxswain.server.fault.StoreFault;
 final class StateDamage {
   private StateDamage() {}
 
-  static StoreFault fault(String happened) {
+  static StoreFault fault(String problem) {
     return new StoreFault(
         FaultCode.STATE_DAMAGED,
-        happened,
+        problem,
         "another process changed the state directory, or the disk returned corrupt data",
         "Remove this member from the cluster and add a fresh one. The other members have its"
             + " data.");

@@ -20,7 +20,7 @@ final class SupersededScan {
   private static final long RECORD_COST = 1024;
 
   interface Visitor {
-    void superseded(ByteString key, long revision, long bytes);
+    void onSuperseded(ByteString key, long revision, long bytes);
   }
 
   private SupersededScan() {}
@@ -48,7 +48,7 @@ final class SupersededScan {
           reached = revision;
           cost += RECORD_COST + record.storedBytes();
           if (record.supersededBytes() > total) {
-            visitor.superseded(
+            visitor.onSuperseded(
                 record.keyValue().getKey(), revision, record.supersededBytes() - total);
           }
         }

@@ -109,7 +109,7 @@ final class TenantAccount {
   /// Counts a put or a deletion.
   ///
   /// @param before null if the key did not exist
-  void change(int keyLength, @Nullable KeyMeta before, KeyMeta after, long supersededBytes) {
+  void recordChange(int keyLength, @Nullable KeyMeta before, KeyMeta after, long supersededBytes) {
     if (before != null) {
       addLive(-1, keyLength, before);
     }
@@ -117,7 +117,7 @@ final class TenantAccount {
       addLive(1, keyLength, after);
     }
     if (supersededBytes > 0 && !isCounting()) {
-      supersede(after.modified().main(), supersededBytes);
+      addSuperseded(after.modified().main(), supersededBytes);
     }
   }
 
@@ -128,7 +128,7 @@ final class TenantAccount {
   }
 
   /// @param revision not below that of any earlier call
-  void supersede(long revision, long bytes) {
+  void addSuperseded(long revision, long bytes) {
     total += bytes;
     unwritten.put(revision, total);
   }

@@ -138,8 +138,8 @@ public final class TenantAccounts {
     }
   }
 
-  /// @param lacks whether a revision still has to be added to an account's total
-  private long scan(long after, BiPredicate<TenantAccount, Long> lacks) {
+  /// @param isUncounted whether a revision still has to be added to an account's total
+  private long scan(long after, BiPredicate<TenantAccount, Long> isUncounted) {
     return SupersededScan.step(
         store,
         counters.get(),
@@ -147,8 +147,8 @@ public final class TenantAccounts {
         (key, revision, bytes) -> {
           for (Tenant tenant : tenants.covering(key)) {
             TenantAccount account = accountOf(tenant);
-            if (lacks.test(account, revision)) {
-              account.supersede(revision, bytes);
+            if (isUncounted.test(account, revision)) {
+              account.addSuperseded(revision, bytes);
               changed.add(account);
             }
           }
@@ -156,13 +156,13 @@ public final class TenantAccounts {
   }
 
   /// Counts a put or a deletion for every tenant that covers the key.
-  void change(ByteString key, @Nullable KeyMeta before, KeyMeta after, long supersededBytes) {
+  void recordChange(ByteString key, @Nullable KeyMeta before, KeyMeta after, long supersededBytes) {
     if (tenants.isEmpty()) {
       return;
     }
     for (Tenant tenant : tenants.covering(key)) {
       TenantAccount account = accountOf(tenant);
-      account.change(key.size(), before, after, supersededBytes);
+      account.recordChange(key.size(), before, after, supersededBytes);
       changed.add(account);
     }
   }

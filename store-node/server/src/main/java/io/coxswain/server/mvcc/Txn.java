@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// The implementation of [WriteTxn]. At most one is open at a time.
 final class Txn implements WriteTxn {
   private final Working working;
-  private final @Nullable PieceWriter pieces;
-  private final long begun;
+  private final @Nullable PieceWriter chunkWriter;
+  private final long startRevision;
 
   /// The changes that have not been written in a chunk.
   private final List<Change> changes = new ArrayList<>(2);
@@ -27,21 +27,21 @@ final class Txn implements WriteTxn {
   private long changesWritten;
   private boolean ended;
 
-  /// @param pieces null to keep the whole transaction in memory
-  Txn(Working working, StateStore.Batch batch, @Nullable PieceWriter pieces) {
+  /// @param chunkWriter null to keep the whole transaction in memory
+  Txn(Working working, StateStore.Batch batch, @Nullable PieceWriter chunkWriter) {
     this.working = working;
     this.batch = batch;
-    this.pieces = pieces;
-    this.begun = working.counters().revision();
+    this.chunkWriter = chunkWriter;
+    this.startRevision = working.counters().revision();
   }
 
   @Override
   public long revision() {
-    return changes.isEmpty() && changesWritten == 0 ? begun : begun + 1;
+    return changes.isEmpty() && changesWritten == 0 ? startRevision : startRevision + 1;
   }
 
   private Revision nextRevision() {
-    return new Revision(begun + 1, changesWritten + changes.size());
+    return new Revision(startRevision + 1, changesWritten + changes.size());
   }
 
   @Override
@@ -69,7 +69,7 @@ final class Txn implements WriteTxn {
     return working.read(
         query.revision(),
         revision(),
-        (reader, keys) -> reader.read(query, keys, revision(), ReadCost.ANY));
+        (reader, keys) -> reader.read(query, keys, revision(), ReadCost.UNLIMITED));
   }
 
   @Override
@@ -90,7 +90,7 @@ final class Txn implements WriteTxn {
   public Optional<KeyValue> put(
       ByteString key, ByteString value, long lease, boolean wantPrevious) {
     checkOpen();
-    makeRoom();
+    writeChunkIfFull();
     byte[] keyBytes = key.toByteArray();
     KeyMeta before = working.keys().get(keyBytes);
     Revision revision = nextRevision();
@@ -112,14 +112,14 @@ final class Txn implements WriteTxn {
             stored.getSerializedSize());
     Optional<KeyValue> previous = wantPrevious ? valueOf(before) : Optional.empty();
     write(keyBytes, before, meta, stored);
-    working.tally().putBytes().add((long) key.size() + value.size());
+    working.stats().putBytes().add((long) key.size() + value.size());
     working.keys().put(keyBytes, meta);
     if (before == null) {
       working.index().add(keyBytes);
     } else {
-      working.index().change(keyBytes);
+      working.index().recordChange(keyBytes);
     }
-    add(change(revision, false, stored, before, previous));
+    add(newChange(revision, false, stored, before, previous));
     return previous;
   }
 
@@ -131,10 +131,10 @@ final class Txn implements WriteTxn {
     KeyRange rest = KeyRange.of(key, rangeEnd);
     for (List<KeysAt.Row> rows = nextKeys(rest); !rows.isEmpty(); rows = nextKeys(rest)) {
       for (KeysAt.Row row : rows) {
-        makeRoom();
-        Optional<KeyValue> was = wantPrevious ? valueOf(row.meta()) : Optional.empty();
-        was.ifPresent(previous::add);
-        delete(row, was);
+        writeChunkIfFull();
+        Optional<KeyValue> old = wantPrevious ? valueOf(row.meta()) : Optional.empty();
+        old.ifPresent(previous::add);
+        delete(row, old);
       }
       deleted += rows.size();
       rest = rest.after(rows.getLast().key());
@@ -145,7 +145,7 @@ final class Txn implements WriteTxn {
   private List<KeysAt.Row> nextKeys(KeyRange rest) {
     return rest.isEmpty()
         ? List.of()
-        : new KeysAt.OfTree(working.keys().current()).next(rest, _ -> true);
+        : new KeysAt.OfTree(working.keys().current()).nextBatch(rest, _ -> true);
   }
 
   private void delete(KeysAt.Row row, Optional<KeyValue> previous) {
@@ -155,15 +155,15 @@ final class Txn implements WriteTxn {
     write(row.key(), row.meta(), KeyMeta.tombstone(revision, stored.getSerializedSize()), stored);
     working.keys().remove(row.key());
     working.index().remove(row.key());
-    KeyValue seen = stored.toBuilder().setModRevision(revision.main()).build();
-    add(change(revision, true, seen, row.meta(), previous));
+    KeyValue eventKeyValue = stored.toBuilder().setModRevision(revision.main()).build();
+    add(newChange(revision, true, eventKeyValue, row.meta(), previous));
   }
 
   /// Runs before each change rather than after it, so that a single change is never chunked.
-  private void makeRoom() {
-    if (pieces != null && pieces.isFull()) {
-      batch = pieces.write(List.copyOf(changes));
-      working.wroteAhead(revision());
+  private void writeChunkIfFull() {
+    if (chunkWriter != null && chunkWriter.isFull()) {
+      batch = chunkWriter.write(List.copyOf(changes));
+      working.onChunkWritten(revision());
       changesWritten += changes.size();
       changes.clear();
     }
@@ -171,8 +171,8 @@ final class Txn implements WriteTxn {
 
   private void add(Change change) {
     changes.add(change);
-    if (pieces != null) {
-      pieces.count(change);
+    if (chunkWriter != null) {
+      chunkWriter.count(change);
     }
   }
 
@@ -187,36 +187,43 @@ final class Txn implements WriteTxn {
   private void write(byte[] key, @Nullable KeyMeta before, KeyMeta meta, KeyValue stored) {
     Counters counters = HistoryRecord.write(batch, working.counters(), key, before, meta, stored);
     long superseded = counters.supersededBytes() - working.counters().supersededBytes();
-    working.tenants().change(stored.getKey(), before, meta, superseded);
-    working.wrote(counters);
+    working.tenants().recordChange(stored.getKey(), before, meta, superseded);
+    working.setCounters(counters);
     working
         .pending()
         .add(new Pending.Entry(meta.modified(), key, before, counters.supersededBytes()), stored);
   }
 
-  private Change change(
+  private Change newChange(
       Revision revision,
       boolean delete,
-      KeyValue seen,
+      KeyValue eventKeyValue,
       @Nullable KeyMeta before,
       Optional<KeyValue> previous) {
     if (before == null) {
-      return new Change(revision, delete, seen, Optional::empty);
+      return new Change(revision, delete, eventKeyValue, Optional::empty);
     }
     if (before.modified().main() == revision.main()) {
-      return new Change(revision, delete, seen, before, 0, fromHistory(seen, before));
+      return new Change(
+          revision, delete, eventKeyValue, before, 0, fromHistory(eventKeyValue, before));
     }
-    KeyValue atHand = previous.orElse(working.pending().value(before.modified()));
-    return atHand == null
-        ? new Change(revision, delete, seen, before, 0, fromHistory(seen, before))
+    KeyValue inMemory = previous.orElse(working.pending().value(before.modified()));
+    return inMemory == null
+        ? new Change(revision, delete, eventKeyValue, before, 0, fromHistory(eventKeyValue, before))
         : new Change(
-            revision, delete, seen, before, before.storedBytes(), () -> Optional.of(atHand));
+            revision,
+            delete,
+            eventKeyValue,
+            before,
+            before.storedBytes(),
+            () -> Optional.of(inMemory));
   }
 
-  private Supplier<Optional<KeyValue>> fromHistory(KeyValue seen, KeyMeta before) {
+  private Supplier<Optional<KeyValue>> fromHistory(KeyValue eventKeyValue, KeyMeta before) {
     // The lambda must not capture this transaction, which would retain all of its changes.
     History history = working.history();
-    return () -> history.previous(seen.getKey(), seen.getModRevision(), before.modified());
+    return () ->
+        history.previous(eventKeyValue.getKey(), eventKeyValue.getModRevision(), before.modified());
   }
 
   private Optional<KeyValue> valueOf(@Nullable KeyMeta meta) {

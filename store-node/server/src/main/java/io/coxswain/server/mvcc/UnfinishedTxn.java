@@ -25,7 +25,7 @@ final class UnfinishedTxn {
             view.scanUncached(Family.HISTORY, HistoryKey.firstOf(revision + 1), Optional.empty())) {
       for (boolean more = cursor.next(); more; ) {
         try (Batch batch = store.newBatch()) {
-          for (long bytes = 0; more && bytes < KvWrites.PIECE_BYTES; more = cursor.next()) {
+          for (long bytes = 0; more && bytes < KvWrites.CHUNK_BYTES; more = cursor.next()) {
             bytes += Change.OVERHEAD_BYTES + undo(view, cursor, revision, batch, leases);
           }
           store.write(batch);

@@ -23,7 +23,7 @@ final class ValueCache {
   private final long bytesMax;
   private final AtomicReferenceArray<@Nullable Entry> slots;
   private final AtomicLong bytes = new AtomicLong();
-  private final AtomicInteger hand = new AtomicInteger();
+  private final AtomicInteger clockHand = new AtomicInteger();
 
   private record Entry(Revision revision, KeyValue keyValue, int bytes) {}
 
@@ -45,7 +45,7 @@ final class ValueCache {
     }
     replace(slotOf(revision), new Entry(revision, keyValue, size));
     for (int steps = slots.length(); bytes.get() > bytesMax && steps > 0; steps--) {
-      replace(hand.getAndIncrement() & (slots.length() - 1), null);
+      replace(clockHand.getAndIncrement() & (slots.length() - 1), null);
     }
   }
 

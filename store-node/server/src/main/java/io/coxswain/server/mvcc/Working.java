@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
 final class Working {
   private static final Logger LOG = LoggerFactory.getLogger(Working.class);
 
-  private Milestones sweepProgress = Milestones.ofRecords();
-  private boolean sweepMetDamage;
+  private Milestones compactionProgress = Milestones.ofRecords();
+  private boolean compactionHitCorruption;
   private final StateStore store;
   private final History history;
   private final KeyTreeEditor keys;
   private final Pending pending = new Pending();
   private final RangeReader ranges = new RangeReader(this::value);
   private final IndexBytes index;
-  private final StoreStats tally;
+  private final StoreStats stats;
   private final TenantAccounts tenants;
   private Counters counters;
   private Counters sealed;
@@ -45,9 +45,9 @@ final class Working {
       KeyTree keys,
       IndexBytes index,
       Counters counters,
-      StoreStats tally) {
+      StoreStats stats) {
     this.index = index;
-    this.tally = tally;
+    this.stats = stats;
     this.store = store;
     this.history = history;
     this.keys = new KeyTreeEditor(keys);
@@ -62,16 +62,16 @@ final class Working {
     return index;
   }
 
-  Txn begin(StateStore.Batch batch, @Nullable PieceWriter pieces) {
+  Txn begin(StateStore.Batch batch, @Nullable PieceWriter chunkWriter) {
     if (open != null) {
       throw new IllegalStateException("the previous transaction has not ended");
     }
-    open = new Txn(this, batch, pieces);
+    open = new Txn(this, batch, chunkWriter);
     return open;
   }
 
   void endTxn(long revision) {
-    counters = counters.at(revision);
+    counters = counters.withRevision(revision);
     open = null;
   }
 
@@ -99,12 +99,12 @@ final class Working {
     return published;
   }
 
-  StoreStats tally() {
-    return tally;
+  StoreStats stats() {
+    return stats;
   }
 
-  void wrote(Counters counted) {
-    counters = counted;
+  void setCounters(Counters updated) {
+    counters = updated;
   }
 
   /// Returns the key-value written at a revision, from the pending changes or from the history.
@@ -123,24 +123,24 @@ final class Working {
   /// Reads the keys as they were at a revision.
   ///
   /// @param revision 0 or less for the current revision
-  /// @param now the revision of the open transaction, including its own changes
-  <T> T read(long revision, long now, BiFunction<RangeReader, KeysAt, T> reading) {
-    long asked = revision <= 0 ? now : revision;
-    if (asked == now) {
+  /// @param currentRevision the revision of the open transaction, including its own changes
+  <T> T read(long revision, long currentRevision, BiFunction<RangeReader, KeysAt, T> reading) {
+    long readRevision = revision <= 0 ? currentRevision : revision;
+    if (readRevision == currentRevision) {
       return reading.apply(ranges, new KeysAt.OfTree(keys.current()));
     }
-    if (asked >= writtenTo) {
-      return reading.apply(ranges, new KeysAt.OfTree(pending.rewound(keys.current(), asked)));
+    if (readRevision >= writtenTo) {
+      return reading.apply(ranges, new KeysAt.OfTree(pending.rewind(keys.current(), readRevision)));
     }
     try (StateStore.View view = store.view()) {
-      return reading.apply(ranges, new KeysAt.OfIndex(view, asked));
+      return reading.apply(ranges, new KeysAt.OfIndex(view, readRevision));
     }
   }
 
   /// Notes that all records so far have been written in a chunk, the last of them at `revision`.
-  void wroteAhead(long revision) {
+  void onChunkWritten(long revision) {
     writtenTo = revision;
-    pending.passTo(history);
+    pending.drainTo(history);
   }
 
   void compact(long revision) {
@@ -150,12 +150,12 @@ final class Working {
     if (revision > counters.revision()) {
       throw new KvReads.RevisionInFuture(revision, counters.revision());
     }
-    counters = counters.compactedAt(revision, supersededBytesAt(revision));
+    counters = counters.withCompaction(revision, supersededBytesAt(revision));
     tenants.compact(revision);
   }
 
   void skipRevisions(long count) {
-    counters = counters.at(counters.revision() + count);
+    counters = counters.withRevision(counters.revision() + count);
     compact(counters.revision());
   }
 
@@ -163,38 +163,38 @@ final class Working {
     if (revision == counters.revision()) {
       return counters.supersededBytes();
     }
-    if (revision <= Counters.FRESH.revision()) {
+    if (revision <= Counters.INITIAL.revision()) {
       return 0; // nothing had been written
     }
     return pending.supersededBytesAt(revision).orElseGet(() -> history.supersededBytesAt(revision));
   }
 
-  boolean sweepPending() {
-    return !counters.isSwept() && !sweepMetDamage;
+  boolean compactionPending() {
+    return !counters.isCompactionFinished() && !compactionHitCorruption;
   }
 
-  boolean sweep(StateStore.Batch batch, int recordsMax) {
+  boolean compactStep(StateStore.Batch batch, int recordsMax) {
     // A reader may still hold the older state until the compaction has been published.
-    if (counters.compacted() == published.compacted() && sweepPending()) {
+    if (counters.compacted() == published.compacted() && compactionPending()) {
       try {
-        counters = Compaction.step(store, batch, counters, recordsMax, tally.compactedKeys());
+        counters = Compaction.step(store, batch, counters, recordsMax, stats.compactedKeys());
       } catch (UncheckedIOException failure) {
-        if (StateStore.Damaged.in(failure).isEmpty()) {
+        if (StateStore.Damaged.findIn(failure).isEmpty()) {
           throw failure;
         }
         // Stop compacting but keep applying entries: the deletions only free disk space.
-        sweepMetDamage = true;
+        compactionHitCorruption = true;
       }
-      if (!sweepPending()) {
-        sweepProgress = Milestones.ofRecords();
-      } else if (sweepProgress.advance(recordsMax)) {
+      if (!compactionPending()) {
+        compactionProgress = Milestones.ofRecords();
+      } else if (compactionProgress.advance(recordsMax)) {
         LOG.atInfo()
             .addKeyValue("revision", counters.sweptTo().main())
             .addKeyValue("target-revision", counters.compacted())
             .log("still compacting the history");
       }
     }
-    return sweepPending();
+    return compactionPending();
   }
 
   void seal(StateStore.Batch batch) {
@@ -210,8 +210,8 @@ final class Working {
     if (!sealed.equals(counters)) {
       throw new IllegalStateException("published without seal: the counters are not in the batch");
     }
-    published = Published.of(keys.tree(), counters);
-    pending.passTo(history);
+    published = Published.of(keys.snapshot(), counters);
+    pending.drainTo(history);
     writtenTo = counters.revision();
     return published;
   }

@@ -36,7 +36,7 @@ import java.util.function.Supplier;
 /// Builds Coxswain's own gRPC services for a running member: admin, log, import and standby.
 final class Administration {
   private final MemberCore.Running core;
-  private final Meters measured;
+  private final Meters meters;
   private final Ledger memory;
   private final Clock clock;
   private final Supplier<List<Link>> links;
@@ -45,13 +45,13 @@ final class Administration {
   /// @param links supplies the measurements of the peer links
   Administration(
       MemberCore.Running core,
-      Meters measured,
+      Meters meters,
       Ledger memory,
       Clock clock,
       Supplier<List<Link>> links,
       PlaintextCallers plaintextClients) {
     this.core = core;
-    this.measured = measured;
+    this.meters = meters;
     this.memory = memory;
     this.clock = clock;
     this.links = links;
@@ -63,7 +63,7 @@ final class Administration {
   /// @param bootId a random ID of this process run
   /// @param peerPort is opened here, to serve part of the admin service on the peer port
   List<ServerServiceDefinition> services(String name, long bootId, PeerAdmin peerPort) {
-    ServerServiceDefinition admin = admin(name, bootId);
+    ServerServiceDefinition admin = adminService(name, bootId);
     peerPort.open(admin, core.monitor().caughtUp());
     return List.of(
         admin,
@@ -80,14 +80,14 @@ final class Administration {
   private CompletableFuture<ReadLogResponse> readLog(long from) {
     return core.log()
         .read(from)
-        .thenApply(answer ->
-            answer
+        .thenApply(response ->
+            response
                 .setClusterId(core.clusterId())
                 .setLeads(core.leaders().latest().leaderId() == core.memberId())
                 .build());
   }
 
-  private ServerServiceDefinition admin(String name, long bootId) {
+  private ServerServiceDefinition adminService(String name, long bootId) {
     return new AdminService(
             new AdminBackend(
                 new AdminBackend.Identity(
@@ -95,12 +95,12 @@ final class Administration {
                     core.memberId(),
                     name,
                     bootId,
-                    Version.ours(),
+                    Version.current(),
                     clock.nanoTime()),
                 core.leadership()::describe,
-                () -> core.state().standing().index(),
+                () -> core.state().appliedMetadata().index(),
                 links,
-                measured,
+                meters,
                 core.membership(),
                 core.leadership(),
                 new Retimer(),
@@ -120,7 +120,7 @@ final class Administration {
   }
 
   private FeatureLevel level() {
-    return core.state().standing().features().level();
+    return core.state().appliedMetadata().features().level();
   }
 
   private TenantAdmin tenants() {
@@ -137,7 +137,7 @@ final class Administration {
   private final class Retimer implements Timings {
     @Override
     public CompletableFuture<SetTimingResponse> propose(Timing next) {
-      return core.requests().retime(next);
+      return core.requests().proposeTiming(next);
     }
 
     @Override
@@ -161,14 +161,16 @@ final class Administration {
     }
 
     @Override
-    public Optional<String> objection(Timing next) {
-      return TimingFloor.refusal(
+    public Optional<String> rejectionReason(Timing next) {
+      return TimingFloor.rejectionReason(
           next,
           new TimingFloor.Seen(
-              measured.pauses().figures(),
-              measured.contact().figures(),
+              meters.pauses().figures(),
+              meters.contact().figures(),
               QuorumDistance.roundTripNanos(
-                  core.state().standing().conf(), core.memberId(), telemetry().getLinksList())));
+                  core.state().appliedMetadata().conf(),
+                  core.memberId(),
+                  telemetry().getLinksList())));
     }
   }
 }

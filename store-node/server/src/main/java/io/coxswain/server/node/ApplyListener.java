@@ -20,7 +20,7 @@ final class ApplyListener implements Applier.Listener {
   private final LeadershipNotifier notifier;
   private final PeerLinks peers;
   private final Runnable onRemoved;
-  private long flushAskedIndex;
+  private long flushRequestedIndex;
   private long bytesSinceFlush;
 
   /// @param from the applied state at startup
@@ -35,7 +35,7 @@ final class ApplyListener implements Applier.Listener {
       PeerLinks peers,
       Runnable onRemoved) {
     this.memberId = memberId;
-    this.flushAskedIndex = from.index();
+    this.flushRequestedIndex = from.index();
     this.flushEveryEntries = flushEveryEntries;
     this.flusher = flusher;
     this.notifier = notifier;
@@ -44,14 +44,14 @@ final class ApplyListener implements Applier.Listener {
   }
 
   @Override
-  public void onApplied(AppliedMetadata standing, long bytes) {
-    notifier.onApplied(standing);
+  public void onApplied(AppliedMetadata applied, long bytes) {
+    notifier.onApplied(applied);
     bytesSinceFlush += bytes;
     boolean due =
-        standing.index() - flushAskedIndex >= flushEveryEntries
+        applied.index() - flushRequestedIndex >= flushEveryEntries
             || bytesSinceFlush >= FLUSH_EVERY_BYTES;
-    if (due && flusher.offer(new StateFlusher.Task.Flush(standing))) {
-      flushAskedIndex = standing.index();
+    if (due && flusher.offer(new StateFlusher.Task.Flush(applied))) {
+      flushRequestedIndex = applied.index();
       bytesSinceFlush = 0;
     }
   }

@@ -30,11 +30,11 @@ final class ClientServer {
   private final ClientApi api;
   private volatile boolean closing;
 
-  /// @param more services to serve in addition to etcd's
+  /// @param extraServices services to serve in addition to etcd's
   ClientServer(
       NodeConfig config,
       ApiBackend backend,
-      List<ServerServiceDefinition> more,
+      List<ServerServiceDefinition> extraServices,
       NettyLoops loops,
       Clock clock,
       Randomness randomness,
@@ -59,7 +59,7 @@ final class ClientServer {
             grpc.keepaliveTimeout(),
             config.features().json(),
             config.features().browsers());
-    gateway = new ClientGateway(loops, api, more, backend, metrics, clock, portLimits);
+    gateway = new ClientGateway(loops, api, extraServices, backend, metrics, clock, portLimits);
   }
 
   ClientGateway gateway() {
@@ -72,13 +72,13 @@ final class ClientServer {
   /// @param ownProcessOnly whether the client URLs reject other processes
   /// @throws io.coxswain.server.fault.StoreFault if an address cannot be bound
   void open(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
-    boolean httpApart = !urls.listenClientHttp().isEmpty();
-    Listening.Opening<ClientPort> opening = httpApart ? gateway::openGrpc : gateway::open;
-    Listening.onAll(
+    boolean separateHttpPort = !urls.listenClientHttp().isEmpty();
+    Listening.Opening<ClientPort> opening = separateHttpPort ? gateway::openGrpc : gateway::open;
+    Listening.openAll(
         urls.listenClient(),
         "--listen-client-urls",
         tls,
-        (address, security) -> opening.at(address, security.withOwnProcessOnly(ownProcessOnly)),
+        (address, security) -> opening.open(address, security.withOwnProcessOnly(ownProcessOnly)),
         (port, security) ->
             LOG.atInfo()
                 .addKeyValue("address", port.address())
@@ -90,7 +90,7 @@ final class ClientServer {
 
   private static void openHttp(
       List<URI> urls, String flag, Optional<TlsContexts> tls, Listening.Opening<HttpPort> opening) {
-    Listening.onAll(
+    Listening.openAll(
         urls,
         flag,
         tls,

@@ -80,7 +80,7 @@ public final class CoxswainStore {
 
     @Override
     public Optional<String> address() {
-      return HostAddresses.ofThisMachine();
+      return HostAddresses.defaultRouteAddress();
     }
   }
 
@@ -88,7 +88,7 @@ public final class CoxswainStore {
     Logger log = LoggerFactory.getLogger(CoxswainStore.class);
     config.warnings().forEach(log::warn);
     log.atInfo()
-        .addKeyValue("version", Version.ours())
+        .addKeyValue("version", Version.current())
         .addKeyValue("etcd-api", ApiVersion.SERVER)
         .addKeyValue("name", config.name())
         .addKeyValue("data-dir", config.dataDir())
@@ -100,7 +100,7 @@ public final class CoxswainStore {
         .addKeyValue("quota-backend-bytes", config.limits().quotaBytes())
         .log("starting a member of the store");
     long limit = ProcessWorld.memoryLimitBytes();
-    if (limit > 0 && ProcessWorld.planOfThisProcess().neededBytes() > limit) {
+    if (limit > 0 && ProcessWorld.memoryPlan().neededBytes() > limit) {
       log.atWarn()
           .addKeyValue("bytes", limit)
           .addKeyValue(
@@ -116,7 +116,7 @@ public final class CoxswainStore {
     Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preload);
     AtomicBoolean stoppable = new AtomicBoolean();
     StoreNode member =
-        StoreNode.start(config, CoxswainStore::fatal, () -> removed(stoppable.get()));
+        StoreNode.start(config, CoxswainStore::fatal, () -> exitAfterRemoval(stoppable.get()));
     WarmUp warmUp = member.warmUp(config);
     // Halting in a shutdown hook is the only way to exit with code 0 on SIGTERM.
     Runtime.getRuntime()
@@ -133,7 +133,7 @@ public final class CoxswainStore {
     member.awaitReady();
     log.info("ready to serve client requests");
     ServiceManager.notifyReady();
-    member.bindProcess();
+    member.bindProcessMetrics();
 
     // This variable exists because a StoreCluster can set neither the warm-up flag nor the flag's
     // own variable.
@@ -144,15 +144,16 @@ public final class CoxswainStore {
 
   /// Initializes the JSON library and links the Raft core on another CPU, while the main thread opens ports and waits for peers.
   private static void preload() {
-    var _ = ConfigChangeContext.decode(1, ConfigChangeContext.ofGenesis(1, List.of()).encode());
+    var _ =
+        ConfigChangeContext.decode(1, ConfigChangeContext.ofInitialMember(1, List.of()).encode());
     var _ = ElectionWarmUp.run();
   }
 
   /// Exits with code 0, as etcd does, after this member was removed from the cluster. In-flight
   /// requests complete first, because one of them may be the removal request.
   ///
-  /// @param serves whether the member has started, and so may have clients
-  private static void removed(boolean serves) {
+  /// @param serving whether the member has started, and so may have clients
+  private static void exitAfterRemoval(boolean serving) {
     if (!REMOVED.compareAndSet(false, true)) {
       return;
     }
@@ -161,7 +162,7 @@ public final class CoxswainStore {
             "this member was removed from the cluster and is stopping. A removed member ID"
                 + " cannot be reused. To rejoin, add a new member (etcdctl member add) and start"
                 + " it with an empty data directory.");
-    if (serves) {
+    if (serving) {
       // Exit on another thread. System.exit blocks until the shutdown hook ends, and the calling
       // lane still has to respond to clients.
       new Thread(() -> System.exit(0), "removed").start();

@@ -16,12 +16,12 @@ final class DamageHandling {
   private DamageHandling() {}
 
   /// Records damage that has stopped a lane, and reports it as `STATE_DAMAGED`.
-  static ThreadLanes.UncaughtFailure recording(
+  static ThreadLanes.UncaughtFailure recordingHandler(
       DamageMarker marker, ThreadLanes.UncaughtFailure fatal) {
     return (lane, failure) -> {
-      Optional<StateStore.Damaged> damage = StateStore.Damaged.in(failure);
+      Optional<StateStore.Damaged> damage = StateStore.Damaged.findIn(failure);
       damage.ifPresent(marker::record);
-      fatal.inLane(lane, damage.<Throwable>map(StateFaults::damaged).orElse(failure));
+      fatal.onFailure(lane, damage.<Throwable>map(StateFaults::damaged).orElse(failure));
     };
   }
 
@@ -34,7 +34,7 @@ final class DamageHandling {
             world.stores()::damage,
             new DamageMarker(world.environment().disk()),
             leadership::describe,
-            peers.asked()::features,
+            peers.calls()::features,
             target -> {
               var _ = leadership.transferTo(target); // The next round repeats one that fails.
             });

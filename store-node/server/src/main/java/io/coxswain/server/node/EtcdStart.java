@@ -89,8 +89,8 @@ final class EtcdStart implements EtcdDirectory.Converter {
     Path log = Path.of(config.walDir()).toRealPath();
     Path root = dataDir.toRealPath();
     boolean overlaps =
-        FileDisk.isSame(log, root)
-            || FileDisk.isSame(log, root.resolve(DataLayout.WAL))
+        FileDisk.isSameFile(log, root)
+            || FileDisk.isSameFile(log, root.resolve(DataLayout.WAL))
             || Stream.of(DataLayout.MEMBER, DataLayout.STAGED, DataLayout.STAGING_LOCK)
                 .anyMatch(moved -> log.startsWith(root.resolve(moved)));
     if (overlaps) {
@@ -135,13 +135,13 @@ final class EtcdStart implements EtcdDirectory.Converter {
     Path path = dataDir.resolve(staged);
     Disk own = new FileDisk(path);
     Disk target = walDir.<Disk>map(wal -> new SplitDisk(own, wal)).orElse(own);
-    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    MemoryPlan memory = ProcessWorld.memoryPlan();
     try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recovered()));
         RocksStateStores stores =
             new RocksStateStores(path, MemoryBudget.of(memory.rocksBytes()))) {
       LOG.atInfo().addKeyValue("bytes", file.size()).log("converting etcd's data directory");
       Disk.File guarded = StagingSpace.guard(file, data, "etcd's database");
-      EtcdDatabase database = new EtcdDatabase(new ObservedFile(guarded, this::report));
+      EtcdDatabase database = new EtcdDatabase(new ObservedFile(guarded, this::reportProgress));
       requireOwnWal(log, database);
       new EtcdConversion(log, database)
           .run(
@@ -153,13 +153,13 @@ final class EtcdStart implements EtcdDirectory.Converter {
                   config.limits().maxLearners()));
       new WalOwner(target).mark(new SystemRandomness());
     } catch (MalformedFile malformed) {
-      throw refused("its database is damaged: " + malformed.getMessage(), malformed);
+      throw conversionFault("its database is damaged: " + malformed.getMessage(), malformed);
     } catch (IllegalArgumentException unsupported) {
-      throw refused(String.valueOf(unsupported.getMessage()), unsupported);
+      throw conversionFault(String.valueOf(unsupported.getMessage()), unsupported);
     }
   }
 
-  private void report(int bytes) {
+  private void reportProgress(int bytes) {
     readBytes += bytes;
     long now = clock.nanoTime();
     if (now - reportedNanos >= PROGRESS_EVERY.toNanos()) {
@@ -188,11 +188,11 @@ final class EtcdStart implements EtcdDirectory.Converter {
     try {
       return directory.readLog();
     } catch (StoreFault damaged) {
-      throw refused("its WAL cannot be read: " + damaged.because(), damaged);
+      throw conversionFault("its WAL cannot be read: " + damaged.reason(), damaged);
     }
   }
 
-  private StoreFault refused(String because, Exception cause) {
+  private StoreFault conversionFault(String because, Exception cause) {
     return new StoreFault(
         FaultCode.DATA_DIR_FOREIGN,
         "etcd's data directory %s cannot be converted".formatted(dataDir),

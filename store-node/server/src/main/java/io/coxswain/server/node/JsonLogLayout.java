@@ -23,7 +23,7 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
         .append("\",\"ts\":\"")
         .append(event.getInstant() == null ? Instant.EPOCH : event.getInstant())
         .append('"');
-    append(line, "logger", room(event.getLoggerName()));
+    append(line, "logger", packageName(event.getLoggerName()));
     append(line, "msg", event.getFormattedMessage());
     if (event.getKeyValuePairs() != null) {
       for (KeyValuePair pair : event.getKeyValuePairs()) {
@@ -38,10 +38,10 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
 
   /// Shortens `io.coxswain.server.peer.Dialer` to `peer`. The package is specific enough, and more
   /// stable than the class name.
-  private static String room(String loggerName) {
+  private static String packageName(String loggerName) {
     int classAt = loggerName.lastIndexOf('.');
-    int roomAt = loggerName.lastIndexOf('.', classAt - 1);
-    return classAt > 0 ? loggerName.substring(roomAt + 1, classAt) : loggerName;
+    int packageAt = loggerName.lastIndexOf('.', classAt - 1);
+    return classAt > 0 ? loggerName.substring(packageAt + 1, classAt) : loggerName;
   }
 
   private static void append(StringBuilder line, String key, Object value) {

@@ -50,38 +50,39 @@ final class LaneFactory {
   /// this gRPC overhead.
   private static final long WATCH_FRAGMENT_OVERHEAD_BYTES = 512 << 10;
 
-  private final Environment world;
+  private final Environment environment;
   private final Mailboxes lanes;
   private final NodeConfig config;
-  private final RecoveredMember found;
+  private final RecoveredMember recovered;
   private final AppliedState state;
   private final MemberCore.Outside outside;
   private final ConsensusViews views;
   private final RequestProposer requests;
 
   LaneFactory(
-      Environment world,
+      Environment environment,
       Mailboxes lanes,
       NodeConfig config,
-      RecoveredMember found,
+      RecoveredMember recovered,
       MemberCore.Outside outside) {
-    this.world = world;
+    this.environment = environment;
     this.lanes = lanes;
     this.config = config;
-    this.found = found;
-    this.state = found.state();
+    this.recovered = recovered;
+    this.state = recovered.state();
     this.outside = outside;
-    this.views = new ConsensusViews(found.raft().status(), world.clock().nanoTime());
+    this.views = new ConsensusViews(recovered.raft().status(), environment.clock().nanoTime());
     this.requests =
         new RequestProposer(
-            found.memberId(),
+            recovered.memberId(),
             config.limits().maxRequestBytes(),
-            world.clock(),
-            found.ids(),
-            found.pending(),
+            environment.clock(),
+            recovered.ids(),
+            recovered.pending(),
             lanes.consensus(),
-            () -> new RequestProposer.Backlog(views.view().commit(), state.standing().index()),
-            () -> state.standing().features().level());
+            () ->
+                new RequestProposer.Backlog(views.view().commit(), state.appliedMetadata().index()),
+            () -> state.appliedMetadata().features().level());
   }
 
   RequestProposer requests() {
@@ -89,40 +90,47 @@ final class LaneFactory {
   }
 
   Pacer pacer() {
-    return new Pacer(world.clock(), () -> state.tenantSpace().tenants(), state.tenantMeters());
+    return new Pacer(
+        environment.clock(), () -> state.tenantSpace().tenants(), state.tenantMeters());
   }
 
   WriteScheduler writeScheduler() {
-    return new WriteScheduler(world.clock(), () -> state.tenantSpace().tenants().anyEnforced());
+    return new WriteScheduler(
+        environment.clock(), () -> state.tenantSpace().tenants().anyEnforced());
   }
 
   Lessor lessor(Pacer pacer) {
     return new Lessor(
         lanes.lessor(),
-        found.leases(),
+        recovered.leases(),
         new LeaseProposer(requests, lanes.consensus(), state::role),
-        world.clock(),
+        environment.clock(),
         outside.peers().deadlines()::revocationRetry,
         config.features().leaseCheckpoints(),
         pacer);
   }
 
-  LeaseForwarding leaseDesk(Lessor lessor, LeaderFeed leaders) {
+  LeaseForwarding leaseForwarding(Lessor lessor, LeaderFeed leaders) {
     return new LeaseForwarding(
-        found.memberId(), leaders, requests, lessor, found.leases(), outside.peers().asked());
+        recovered.memberId(),
+        leaders,
+        requests,
+        lessor,
+        recovered.leases(),
+        outside.peers().calls());
   }
 
   WatchLane watchLane(Pacer pacer) {
     return new WatchLane(
         lanes.watch(),
         new WatchLane.Settings(
-            world.memory().plan().cacheBytes() / 2,
+            environment.memory().plan().cacheBytes() / 2,
             config.limits().maxRequestBytes() + WATCH_FRAGMENT_OVERHEAD_BYTES,
             config.features().watchProgressNotifyInterval().toNanos()),
         state,
         state,
-        world.clock(),
-        world.memory(),
+        environment.clock(),
+        environment.memory(),
         pacer);
   }
 
@@ -130,45 +138,45 @@ final class LaneFactory {
   LogWriter logWriter(WriteAheadLog log, DiskSpaceMonitor space) {
     return new LogWriter(
         log,
-        world.clock(),
-        new LogReports(outside.measured().disk(), lanes.consensus()),
+        environment.clock(),
+        new LogReports(outside.meters().disk(), lanes.consensus()),
         (nanos, bytes) -> {
-          outside.measured().disk().synced(nanos);
-          outside.syncs().synced(nanos, bytes);
-          space.wrote(bytes);
+          outside.meters().disk().recordFsync(nanos);
+          outside.syncs().onSync(nanos, bytes);
+          space.recordWritten(bytes);
         });
   }
 
   StateFlusher flusher() {
     return new StateFlusher(
-        world.disk(),
+        environment.disk(),
         state,
         new StateFlusher.Retention(
             config.limits().snapshotCatchupEntries(),
             outside.peers()::logNeededAfter,
-            world.memory().plan().heldEntriesMax()),
+            environment.memory().plan().heldEntriesMax()),
         lanes.log());
   }
 
   Applier applier(LeadershipNotifier notifier) {
     StateReports progress = new StateReports(lanes.consensus());
-    ApplyListener follower =
+    ApplyListener listener =
         new ApplyListener(
-            found.memberId(),
-            state.standing(),
+            recovered.memberId(),
+            state.appliedMetadata(),
             config.limits().snapshotCount(),
             lanes.flusher(),
             notifier,
             outside.peers(),
             outside.onRemoved());
     return new Applier(
-        new ObservedState(state, world.clock(), outside.applied()),
-        world.clock(),
-        found.pending()::answer,
+        new ObservedState(state, environment.clock(), outside.applied()),
+        environment.clock(),
+        recovered.pending()::complete,
         progress,
         new SnapshotInstaller(
-            new StateDirectory(world.disk()), state, lanes.log(), lanes.applier(), progress),
-        follower);
+            new StateDirectory(environment.disk()), state, lanes.log(), lanes.applier(), progress),
+        listener);
   }
 
   HealthMonitor healthMonitor() {
@@ -176,86 +184,89 @@ final class LaneFactory {
         lanes.health(),
         new HealthMonitor.Context(
             lanes.consensus(),
-            () -> state.standing().members().members(),
-            () -> state.standing().index(),
+            () -> state.appliedMetadata().members().members(),
+            () -> state.appliedMetadata().index(),
             outside.peers().health(),
             outside.peers().deadlines()),
-        found.raft().status(),
-        world.clock());
+        recovered.raft().status(),
+        environment.clock());
   }
 
   Tuner tuner(DiskSpaceMonitor space, WriteScheduler scheduler, HealthMonitor health) {
-    SpaceReport report = new SpaceReport(space, state, world.memory());
+    SpaceReport report = new SpaceReport(space, state, environment.memory());
     OwnTelemetry measured =
         new OwnTelemetry(
-            outside.measured(),
-            outside.peers()::figures,
-            outside.peers()::settling,
-            new QueueMeter(scheduler, found.pending().requests()),
+            outside.meters(),
+            outside.peers()::linkStats,
+            outside.peers()::setSettling,
+            new QueueMeter(scheduler, recovered.pending().requests()),
             config.site().getName().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new WriteRateMeter(found.pending().requests()::registered)),
-            () -> report.alarmOf(found.memberId()),
-            world.clock().nanoTime());
+                : Optional.of(new WriteRateMeter(recovered.pending().requests()::registered)),
+            () -> report.alarmOf(recovered.memberId()),
+            environment.clock().nanoTime());
     return new Tuner(
         lanes.tuner(),
         new Tuner.Context(
             lanes.consensus(),
             views::view,
-            () -> state.standing().members().members(),
-            () -> found.leases().size() > 0,
+            () -> state.appliedMetadata().members().members(),
+            () -> recovered.leases().size() > 0,
             health::health,
             measured,
-            outside.peers().asked(),
+            outside.peers().calls(),
             outside.peers().deadlines(),
             TimingPolicy.newBuilder()
                 .setAutomatic(config.timing().automatic())
                 .setFast(config.timing().fast())
                 .build()),
-        world.clock());
+        environment.clock());
   }
 
-  ConsensusLoop consensusLoop(ReadyHandler outlets) {
+  ConsensusLoop consensusLoop(ReadyHandler readyHandler) {
     return new ConsensusLoop(
-        found.raft(),
-        world.clock(),
-        outlets,
+        recovered.raft(),
+        environment.clock(),
+        readyHandler,
         views,
         outside.peers().deadlines(),
-        found.pending(),
-        found.ids());
+        recovered.pending(),
+        recovered.ids());
   }
 
-  MembershipProposer membershipDesk() {
+  MembershipProposer membershipProposer() {
     PeerLinks peers = outside.peers();
     return new MembershipProposer(
-        found.memberId(),
-        world.clock(),
-        found.ids(),
-        found.pending(),
+        recovered.memberId(),
+        environment.clock(),
+        recovered.ids(),
+        recovered.pending(),
         lanes.consensus(),
         new MembershipProposer.World(
-            () -> state.standing().members(),
+            () -> state.appliedMetadata().members(),
             views::view,
-            peers::longConnected,
+            peers::stablyConnectedPeers,
             config.limits().strictReconfigCheck(),
-            peers.asked()));
+            peers.calls()));
   }
 
   FeatureLevels featureLevels() throws IOException {
     return new FeatureLevels(
         new FeatureLevels.Context(
-            found.memberId(), state::standing, requests, outside.peers().asked()::features),
-        new FormatFile(world.disk()),
-        world.randomness());
+            recovered.memberId(),
+            state::appliedMetadata,
+            requests,
+            outside.peers().calls()::features),
+        new FormatFile(environment.disk()),
+        environment.randomness());
   }
 
-  ClusterMonitor monitor(FeatureLevels levels) {
+  ClusterMonitor clusterMonitor(FeatureLevels levels) {
     return new ClusterMonitor(
         lanes.monitor(),
         lanes.consensus(),
         new ClusterMonitor.Context(
-            found.memberId(),
+            recovered.memberId(),
             new OwnAttributes(
                 config.name(),
                 config.urls().advertiseClient().stream().map(URI::toString).toList(),
@@ -266,52 +277,52 @@ final class LaneFactory {
             levels,
             views::view,
             outside.endStreamsThatRequireLeader()),
-        world.clock());
+        environment.clock());
   }
 
-  DiskSpaceMonitor spaceWatch() {
+  DiskSpaceMonitor diskSpaceMonitor() {
     return new DiskSpaceMonitor(
         lanes.space(),
-        world.disk(),
+        environment.disk(),
         new DiskSpaceMonitor.Context(
-            found.memberId(),
+            recovered.memberId(),
             requests,
             state::alarms,
             new StateFiles(state, lanes.flusher()),
-            () -> world.memory().isFull(Share.KEY_INDEX)),
+            () -> environment.memory().isFull(Share.KEY_INDEX)),
         new DiskSpaceMonitor.Rules(
-            found.limits(),
+            recovered.limits(),
             DiskSpaceMonitor.Margin::of,
             wanted -> lanes.compactor().offerUrgent(new AutoCompactor.Event.Configure(wanted))),
-        world.clock());
+        environment.clock());
   }
 
   AutoCompactor autoCompactor() {
     return new AutoCompactor(
         lanes.compactor(),
         new AutoCompactor.Context(
-            () -> views.leads() && state.role().isPrimary(), state::currentRevision, requests),
-        found.limits().current().compaction(),
-        world.clock());
+            () -> views.isLeader() && state.role().isPrimary(), state::currentRevision, requests),
+        recovered.limits().current().compaction(),
+        environment.clock());
   }
 
-  CorruptionChecker corruptionWatch(Hashes hashes) {
+  CorruptionChecker corruptionChecker(Hashes hashes) {
     return new CorruptionChecker(
         lanes.corruption(),
         new CorruptionChecker.Context(
-            found.memberId(),
-            views::leads,
+            recovered.memberId(),
+            views::isLeader,
             hashes,
-            outside.peers().asked(),
+            outside.peers().calls(),
             requests,
             new CorruptionChecker.Facts(
                 () ->
-                    state.standing().members().members().stream()
+                    state.appliedMetadata().members().members().stream()
                         .map(Membership.Member::id)
                         .toList(),
                 state::alarms,
                 state::compactedRevision)),
         config.features().checks(),
-        world.clock());
+        environment.clock());
   }
 }

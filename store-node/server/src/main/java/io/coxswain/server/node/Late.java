@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// during startup. Thread-safe.
 public final class Late<T> {
   private final String name;
-  private volatile @Nullable T part;
+  private volatile @Nullable T value;
 
   /// @param name identifies the value in error messages
   public Late(String name) {
@@ -15,27 +15,27 @@ public final class Late<T> {
   }
 
   /// Sets the value and returns it.
-  public T set(T made) {
-    if (part != null) {
+  public T set(T instance) {
+    if (value != null) {
       throw new IllegalStateException(name + " was initialized twice");
     }
-    part = made;
-    return made;
+    value = instance;
+    return instance;
   }
 
   public T get() {
-    T made = part;
-    if (made == null) {
+    T instance = value;
+    if (instance == null) {
       throw new IllegalStateException(name + " was used before it was initialized");
     }
-    return made;
+    return instance;
   }
 
   /// Runs the action if the value has been set.
-  void ifThere(Consumer<T> use) {
-    T now = part;
+  void ifPresent(Consumer<T> action) {
+    T now = value;
     if (now != null) {
-      use.accept(now);
+      action.accept(now);
     }
   }
 }

@@ -11,17 +11,17 @@ final class LateWatchFeed implements WatchFeed {
 
   /// Connects the watch lane. It starts at the current revision, so it does not need earlier
   /// events.
-  void begin(WatchFeed made) {
-    lane.set(made);
+  void connect(WatchFeed feed) {
+    lane.set(feed);
   }
 
   @Override
-  public void applied(List<AppliedRevision> revisions) {
-    lane.ifThere(made -> made.applied(revisions));
+  public void onApplied(List<AppliedRevision> revisions) {
+    lane.ifPresent(feed -> feed.onApplied(revisions));
   }
 
   @Override
-  public void restarted(long revision) {
-    lane.ifThere(made -> made.restarted(revision));
+  public void restartAt(long revision) {
+    lane.ifPresent(feed -> feed.restartAt(revision));
   }
 }

@@ -25,7 +25,7 @@ final class Listening {
 
   /// Opens a port at an address.
   interface Opening<T> {
-    T at(SocketAddress address, PortSecurity security) throws IOException;
+    T open(SocketAddress address, PortSecurity security) throws IOException;
   }
 
   /// Opens a port for each URL. An http URL and an https URL with the same address share one port.
@@ -33,7 +33,7 @@ final class Listening {
   /// @param flag the flag that specified the URLs, for error messages
   /// @param tls the TLS contexts for https URLs
   /// @param opened called with each opened port and its security settings
-  static <T> void onAll(
+  static <T> void openAll(
       List<URI> urls,
       String flag,
       Optional<TlsContexts> tls,
@@ -56,7 +56,7 @@ final class Listening {
               new PortSecurity(
                   same.stream().anyMatch(Endpoint::isTls) ? tls : Optional.empty(),
                   !same.stream().allMatch(Endpoint::isTls));
-          opened.accept(on(same.getFirst(), flag, security, opening), security);
+          opened.accept(openPort(same.getFirst(), flag, security, opening), security);
         });
   }
 
@@ -64,10 +64,10 @@ final class Listening {
   ///
   /// @param flag the flag that specified the URL, for error messages
   /// @throws StoreFault `ADDRESS_UNUSABLE` if the address cannot be bound
-  private static <T> T on(URI url, String flag, PortSecurity security, Opening<T> opening) {
+  private static <T> T openPort(URI url, String flag, PortSecurity security, Opening<T> opening) {
 
     try {
-      return opening.at(address(url), security);
+      return opening.open(address(url), security);
     } catch (IOException refused) {
       throw new StoreFault(
           FaultCode.ADDRESS_UNUSABLE,
@@ -81,7 +81,7 @@ final class Listening {
   private static SocketAddress address(URI url) throws IOException {
     Optional<String> file = Endpoint.socketFile(url);
     if (file.isPresent()) {
-      return Sockets.vacantUnixSocket(file.get());
+      return Sockets.unusedUnixSocket(file.get());
     }
     Endpoint wanted =
         Endpoint.of(url)

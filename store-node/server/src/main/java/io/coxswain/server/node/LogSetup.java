@@ -130,7 +130,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           logging
               .rotation()
               .filter(_ -> NodeConfig.Logging.isFile(output))
-              .map(rotation -> rolling(output, rotation))
+              .map(rotation -> rollingAppender(output, rotation))
               .orElseGet(() -> appender(output));
       appender.setContext(context);
       Layout<ILoggingEvent> layout = layout(context, logging.format());
@@ -141,7 +141,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             "--log-outputs: the file %s cannot be written (%s); use another file or stderr."
                 .formatted(output, lastFailure(context)));
       }
-      Appender<ILoggingEvent> first = queued ? queueBefore(appender, layout) : appender;
+      Appender<ILoggingEvent> first = queued ? withQueue(appender, layout) : appender;
       first.addFilter(new MuteFilter());
       root.addAppender(first);
     }
@@ -149,7 +149,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     context.getLogger("io.coxswain").setLevel(level(logging.level()));
   }
 
-  private static Appender<ILoggingEvent> queueBefore(
+  private static Appender<ILoggingEvent> withQueue(
       Appender<ILoggingEvent> output, Layout<ILoggingEvent> layout) {
     QueuedAppender queue =
         new QueuedAppender(
@@ -194,7 +194,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
   /// Creates an appender that rotates `FILE` to `FILE.2026-12-25.0` when it is full or the day
   /// ends.
-  private static OutputStreamAppender<ILoggingEvent> rolling(String file, LogRotation rotation) {
+  private static OutputStreamAppender<ILoggingEvent> rollingAppender(
+      String file, LogRotation rotation) {
     RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
     appender.setFile(file);
     SizeAndTimeBasedRollingPolicy<ILoggingEvent> policy = new SizeAndTimeBasedRollingPolicy<>();
@@ -220,14 +221,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   static final class MuteFilter extends Filter<ILoggingEvent> {
     @Override
     public FilterReply decide(ILoggingEvent event) {
-      return MutedThreads.includeCurrent() ? FilterReply.DENY : FilterReply.NEUTRAL;
+      return MutedThreads.isCurrentThreadMuted() ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
   }
 
   /// Compresses and deletes rotated files on a single thread. When files fill quickly, Logback's
   /// own threads race with each other and delete all of them.
   private static final class InTurn extends ContextBase {
-    private final ExecutorService thread = PassingThreads.inTurn();
+    private final ExecutorService thread = PassingThreads.sequential();
 
     @Override
     public synchronized ExecutorService getAlternateExecutorService() {

@@ -33,7 +33,7 @@ public record Mailboxes(
   /// Large enough that a mailbox fills only if its lane is stuck.
   private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(1 << 16, 1 << 16, 512);
 
-  private static final Lanes.Bounds FEW = new Lanes.Bounds(32, 4, 32);
+  private static final Lanes.Bounds SMALL_BOUNDS = new Lanes.Bounds(32, 4, 32);
 
   /// Creates small mailboxes for a warm-up member. Mailboxes preallocate their capacity, and the
   /// normal ones take 5 MiB.
@@ -56,9 +56,9 @@ public record Mailboxes(
         lanes.mailbox("corruption", bounds),
         lanes.mailbox("monitor", bounds),
         lanes.mailbox("applier", bounds),
-        lanes.mailbox("pauses", FEW),
-        lanes.mailbox("tuner", FEW),
-        lanes.mailbox("health", FEW),
+        lanes.mailbox("pauses", SMALL_BOUNDS),
+        lanes.mailbox("tuner", SMALL_BOUNDS),
+        lanes.mailbox("health", SMALL_BOUNDS),
         lanes.mailbox("consensus", bounds));
   }
 }

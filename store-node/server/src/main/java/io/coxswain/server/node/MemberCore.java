@@ -55,7 +55,7 @@ public final class MemberCore {
   /// The collaborators that the lanes need from outside the core.
   ///
   /// @param peers the connections to the other members
-  /// @param measured the meters that the lanes update
+  /// @param meters the meters that the lanes update
   /// @param syncs notified of every WAL fsync
   /// @param applied notified of every applied group of entries
   /// @param work notified of the state machine's work
@@ -63,7 +63,7 @@ public final class MemberCore {
   /// @param onRemoved called when this member has been removed from the cluster
   public record Outside(
       PeerLinks peers,
-      Meters measured,
+      Meters meters,
       LogWriter.SyncObserver syncs,
       ApplyObserver applied,
       WorkObserver work,
@@ -77,7 +77,7 @@ public final class MemberCore {
       RevertGuard.Start logAtStart,
       AppliedState state,
       PendingCalls pending,
-      Mailbox<ConsensusEvent> consensusBox,
+      Mailbox<ConsensusEvent> consensusMailbox,
       ConsensusLoop consensus,
       ClusterMonitor monitor,
       FeatureLevels levels,
@@ -101,7 +101,7 @@ public final class MemberCore {
   ///
   /// @param lanes mailboxes whose lanes have not been started
   public static Running start(
-      Environment world,
+      Environment environment,
       Mailboxes lanes,
       NodeConfig config,
       WriteAheadLog.Opened log,
@@ -110,58 +110,62 @@ public final class MemberCore {
     // Read first, because the Raft core takes over the entries.
     RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
     LateWatchFeed watchers = new LateWatchFeed();
-    RecoveredMember found = RecoveredMember.read(world, lanes, config, log, watchers, outside);
-    LaneFactory parts = new LaneFactory(world, lanes, config, found, outside);
+    RecoveredMember recovered =
+        RecoveredMember.recover(environment, lanes, config, log, watchers, outside);
+    LaneFactory factory = new LaneFactory(environment, lanes, config, recovered, outside);
     Hashes hashes = StateFlusher.hashes(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();
     LeadershipNotifier notifier =
-        new LeadershipNotifier(lanes.lessor(), lanes.monitor(), found.state()::role, world.clock());
-    Pacer pacer = parts.pacer();
-    WriteScheduler scheduler = parts.writeScheduler();
-    Lessor lessor = parts.lessor(pacer);
-    DiskSpaceMonitor space = parts.spaceWatch();
-    FeatureLevels levels = parts.featureLevels();
-    HealthMonitor health = parts.healthMonitor();
+        new LeadershipNotifier(
+            lanes.lessor(), lanes.monitor(), recovered.state()::role, environment.clock());
+    Pacer pacer = factory.pacer();
+    WriteScheduler scheduler = factory.writeScheduler();
+    Lessor lessor = factory.lessor(pacer);
+    DiskSpaceMonitor space = factory.diskSpaceMonitor();
+    FeatureLevels levels = factory.featureLevels();
+    HealthMonitor health = factory.healthMonitor();
     Running running =
         new Running(
-            found.memberId(),
+            recovered.memberId(),
             log.recovered().identity().clusterId(),
             logAtStart,
-            found.state(),
-            found.pending(),
+            recovered.state(),
+            recovered.pending(),
             lanes.consensus(),
-            parts.consensusLoop(outlets(world, lanes, found.state(), notifier, leaders, outside)),
-            parts.monitor(levels),
+            factory.consensusLoop(
+                readyHandler(environment, lanes, recovered.state(), notifier, leaders, outside)),
+            factory.clusterMonitor(levels),
             levels,
             space,
-            parts.corruptionWatch(hashes),
+            factory.corruptionChecker(hashes),
             hashes,
-            parts.watchLane(pacer),
-            parts.requests(),
+            factory.watchLane(pacer),
+            factory.requests(),
             new LeadershipRequests(lanes.consensus()),
-            parts.membershipDesk(),
-            parts.leaseDesk(lessor, leaders),
+            factory.membershipProposer(),
+            factory.leaseForwarding(lessor, leaders),
             lessor,
             leaders,
-            new AppliedLog(found.state(), lanes.log(), parts.requests()),
-            parts.tuner(space, scheduler, health),
+            new AppliedLog(recovered.state(), lanes.log(), factory.requests()),
+            factory.tuner(space, scheduler, health),
             health,
             pacer,
             scheduler);
-    watchers.begin(running.watches());
-    outside.peers().update(found.state().standing().members());
+    watchers.connect(running.watches());
+    outside.peers().update(recovered.state().appliedMetadata().members());
     lanes.lessor().start(lessor);
     lanes.watch().start(running.watches());
-    lanes.log().start(parts.logWriter(log.log(), space));
-    lanes.flusher().start(parts.flusher());
-    lanes.compactor().start(parts.autoCompactor());
+    lanes.log().start(factory.logWriter(log.log(), space));
+    lanes.flusher().start(factory.flusher());
+    lanes.compactor().start(factory.autoCompactor());
     lanes.space().start(space);
     lanes.corruption().start(running.corruption());
     lanes.monitor().start(running.monitor());
     lanes
         .applier()
-        .start(new StallOnDamage<>(parts.applier(notifier), () -> serveLastState(running, lanes)));
-    lanes.pauses().start(outside.measured().pauses());
+        .start(
+            new StallOnDamage<>(factory.applier(notifier), () -> serveLastState(running, lanes)));
+    lanes.pauses().start(outside.meters().pauses());
     lanes.tuner().start(running.tuner());
     lanes.health().start(health);
     lanes.consensus().start(running.consensus());
@@ -172,12 +176,12 @@ public final class MemberCore {
   /// Serves the last applied state after damage has stalled the applier. The member cannot catch
   /// up, so clients must not wait for that. The flush lets it serve the same state after a restart.
   private static void serveLastState(Running running, Mailboxes lanes) {
-    lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().standing()));
+    lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().appliedMetadata()));
     running.monitor().caughtUp().complete(null);
   }
 
-  private static ReadyHandler outlets(
-      Environment world,
+  private static ReadyHandler readyHandler(
+      Environment environment,
       Mailboxes lanes,
       AppliedState state,
       LeadershipNotifier notifier,
@@ -185,11 +189,11 @@ public final class MemberCore {
       Outside outside) {
     return new ReadyHandler(
         lanes.log(),
-        new ApplierDoor(lanes.applier(), () -> state.standing().index()),
+        new ApplierDoor(lanes.applier(), () -> state.appliedMetadata().index()),
         outside.peers(),
         notifier,
-        new RevertMarker(world.disk()),
-        new ReadyHandler.Witnesses(outside.measured(), leaders, world.memory()));
+        new RevertMarker(environment.disk()),
+        new ReadyHandler.Witnesses(outside.meters(), leaders, environment.memory()));
   }
 
   /// The timeouts of epoch 0, which apply until a leader has replicated epoch 1. The jitter is half

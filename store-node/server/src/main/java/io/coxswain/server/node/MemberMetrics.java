@@ -61,39 +61,40 @@ final class MemberMetrics {
     this.links = new PeerMetrics(metrics);
   }
 
-  LogWriter.SyncObserver syncs() {
-    DoubleConsumer seconds = metrics.observe(WAL_FSYNC);
-    metrics.compute(WAL_BYTES, walBytes::doubleValue);
+  LogWriter.SyncObserver walSyncObserver() {
+    DoubleConsumer seconds = metrics.histogram(WAL_FSYNC);
+    metrics.registerCallback(WAL_BYTES, walBytes::doubleValue);
     return (nanos, bytes) -> {
       seconds.accept(nanos / NANOS_PER_SECOND);
       walBytes.addAndGet(bytes);
     };
   }
 
-  LongConsumer logWrites() {
-    return nanos(WAL_WRITE);
+  LongConsumer walWriteObserver() {
+    return nanosObserver(WAL_WRITE);
   }
 
-  TimedStateStores.Witness stores() {
-    metrics.compute(OPEN_READS, openViews::doubleValue);
-    return new TimedStateStores.Witness(nanos(BACKEND_COMMIT), nanos(BACKEND_COPY), openViews);
+  TimedStateStores.Witness storeObserver() {
+    metrics.registerCallback(OPEN_READS, openViews::doubleValue);
+    return new TimedStateStores.Witness(
+        nanosObserver(BACKEND_COMMIT), nanosObserver(BACKEND_COPY), openViews);
   }
 
-  private LongConsumer nanos(Metric histogram) {
-    DoubleConsumer seconds = metrics.observe(histogram);
+  private LongConsumer nanosObserver(Metric histogram) {
+    DoubleConsumer seconds = metrics.histogram(histogram);
     return nanos -> seconds.accept(nanos / NANOS_PER_SECOND);
   }
 
-  WorkObserver work(Clock clock) {
+  WorkObserver workObserver(Clock clock) {
     return new WorkMetrics(metrics, clock);
   }
 
-  /// @param slowFrom a warning is logged if applying a group of entries takes longer than this
-  ApplyObserver applied(Duration slowFrom, Clock clock) {
-    return new ApplyMetrics(metrics, slowFrom, clock);
+  /// @param slowThreshold a warning is logged if applying a group of entries takes longer than this
+  ApplyObserver applyObserver(Duration slowThreshold, Clock clock) {
+    return new ApplyMetrics(metrics, slowThreshold, clock);
   }
 
-  LinkObserver links() {
+  LinkObserver linkObserver() {
     return links;
   }
 
@@ -106,18 +107,18 @@ final class MemberMetrics {
     bindPart("heap", () -> heap.getHeapMemoryUsage().getUsed(), plan.heapBytes());
     bindPart("direct", MemberMetrics::directBytes, plan.directBytes());
     bindPart("rocksdb", rocks, plan.rocksBytes());
-    metrics.compute(MEMORY_PART_MAX, plan::reserveBytes, "reserve");
-    metrics.compute(MEMORY_PART_MAX, plan::limitBytes, "total");
+    metrics.registerCallback(MEMORY_PART_MAX, plan::reserveBytes, "reserve");
+    metrics.registerCallback(MEMORY_PART_MAX, plan::limitBytes, "total");
     for (Share share : Share.values()) {
-      metrics.compute(MEMORY_TAKEN, () -> memory.taken(share), share.label());
-      metrics.compute(MEMORY_PEAK, () -> memory.peak(share), share.label());
-      metrics.compute(MEMORY_BOUND, () -> memory.bytesMax(share), share.label());
+      metrics.registerCallback(MEMORY_TAKEN, () -> memory.used(share), share.label());
+      metrics.registerCallback(MEMORY_PEAK, () -> memory.peak(share), share.label());
+      metrics.registerCallback(MEMORY_BOUND, () -> memory.bytesMax(share), share.label());
     }
   }
 
   private void bindPart(String part, LongSupplier taken, long bytesMax) {
-    metrics.compute(MEMORY_PART, taken::getAsLong, part);
-    metrics.compute(MEMORY_PART_MAX, () -> bytesMax, part);
+    metrics.registerCallback(MEMORY_PART, taken::getAsLong, part);
+    metrics.registerCallback(MEMORY_PART_MAX, () -> bytesMax, part);
   }
 
   /// Netty takes its buffers from the JVM's pool, so its own counter must not be added.
@@ -134,7 +135,7 @@ final class MemberMetrics {
   void bind(
       MemberCore.Running core,
       NodeConfig config,
-      Meters measured,
+      Meters meters,
       Supplier<Map<Long, LinkFigures>> links) {
     bindConsensus(core);
     bindState(core);
@@ -142,36 +143,37 @@ final class MemberMetrics {
     bindFeatures(config.features());
     bindWatches(core);
     bindPeers(core, links);
-    bindTiming(core, measured);
+    bindTiming(core, meters);
     HealthMetrics.bind(metrics, core.health()::health);
-    TuningMetrics.bind(metrics, core.memberId(), core.tuner(), measured.campaigns());
-    metrics.compute(SERVER_ID, () -> 1, MemberId.format(core.memberId()));
-    metrics.compute(SERVER_VERSION, () -> 1, ApiVersion.SERVER);
-    metrics.compute(CLUSTER_VERSION, () -> 1, ApiVersion.CLUSTER_LEVEL);
-    metrics.compute(BUILD_INFO, () -> 1, Version.ours());
+    TuningMetrics.bind(metrics, core.memberId(), core.tuner(), meters.campaigns());
+    metrics.registerCallback(SERVER_ID, () -> 1, MemberId.format(core.memberId()));
+    metrics.registerCallback(SERVER_VERSION, () -> 1, ApiVersion.SERVER);
+    metrics.registerCallback(CLUSTER_VERSION, () -> 1, ApiVersion.CLUSTER_LEVEL);
+    metrics.registerCallback(BUILD_INFO, () -> 1, Version.current());
   }
 
   /// @param snapshots supplies how many snapshots of this member's state were found damaged
   void bindDamage(LongSupplier snapshots, BooleanSupplier damaged) {
-    metrics.compute(HealthMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
-    metrics.compute(HealthMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
+    metrics.registerCallback(HealthMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
+    metrics.registerCallback(HealthMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
   }
 
   private void bindConsensus(MemberCore.Running core) {
     ConsensusLoop consensus = core.consensus();
-    metrics.compute(LEADER_CHANGES, consensus::leaderChanges);
-    metrics.compute(HAS_LEADER, () -> one(() -> consensus.view().leader() != 0));
-    metrics.compute(IS_LEADER, () -> one(() -> consensus.view().role() == RoleKind.LEADER));
-    metrics.compute(IS_LEARNER, () -> one(() -> consensus.view().learner()));
-    metrics.compute(PROPOSALS_COMMITTED, () -> consensus.view().commit());
-    metrics.compute(PROPOSALS_PENDING, () -> core.pending().requests().size());
-    metrics.compute(PROPOSALS_FAILED, () -> core.pending().requests().failures());
-    metrics.compute(READ_INDEXES_FAILED, consensus::failedReads);
-    metrics.compute(SLOW_READ_INDEXES, consensus::slowReadRounds);
-    metrics.compute(HEARTBEATS_LATE, consensus::lateHeartbeats);
+    metrics.registerCallback(LEADER_CHANGES, consensus::leaderChanges);
+    metrics.registerCallback(HAS_LEADER, () -> oneIf(() -> consensus.view().leader() != 0));
+    metrics.registerCallback(
+        IS_LEADER, () -> oneIf(() -> consensus.view().role() == RoleKind.LEADER));
+    metrics.registerCallback(IS_LEARNER, () -> oneIf(() -> consensus.view().learner()));
+    metrics.registerCallback(PROPOSALS_COMMITTED, () -> consensus.view().commit());
+    metrics.registerCallback(PROPOSALS_PENDING, () -> core.pending().requests().size());
+    metrics.registerCallback(PROPOSALS_FAILED, () -> core.pending().requests().failures());
+    metrics.registerCallback(READ_INDEXES_FAILED, consensus::failedReads);
+    metrics.registerCallback(SLOW_READ_INDEXES, consensus::slowReadRounds);
+    metrics.registerCallback(HEARTBEATS_LATE, consensus::lateHeartbeats);
     PromotionCounts promotions = core.membership().promotions();
-    metrics.compute(PROMOTIONS, promotions::successes);
-    metrics.computeEach(
+    metrics.registerCallback(PROMOTIONS, promotions::successes);
+    metrics.registerMultiCallback(
         PROMOTIONS_REFUSED,
         () ->
             promotions.failures().entrySet().stream()
@@ -179,27 +181,27 @@ final class MemberMetrics {
                     toMap(
                         refusal -> List.of(refusal.getKey()),
                         refusal -> refusal.getValue().doubleValue())));
-    metrics.compute(LEASES_RENEWED, core.lessor()::renewals);
-    metrics.compute(LEASES_EXPIRED, core.lessor()::expirations);
+    metrics.registerCallback(LEASES_RENEWED, core.lessor()::renewals);
+    metrics.registerCallback(LEASES_EXPIRED, core.lessor()::expirations);
   }
 
   private void bindState(MemberCore.Running core) {
     AppliedState state = core.state();
-    metrics.compute(PROPOSALS_APPLIED, () -> state.standing().index());
-    metrics.compute(QUOTA, () -> core.space().settings().quotaBytes());
-    metrics.compute(DB_SIZE, state::dbSizeBytes);
-    metrics.compute(DB_SIZE_IN_USE, state::dbSizeBytes);
-    metrics.compute(CURRENT_REVISION, state::currentRevision);
-    metrics.compute(COMPACT_REVISION, state::compactedRevision);
-    metrics.compute(KEYS, state::keys);
-    metrics.compute(RANGES, state::ranges);
-    metrics.compute(SNAPSHOT_APPLYING, () -> one(state::isReplacing));
-    metrics.compute(COMPACTED_KEYS, state.tally().compactedKeys()::sum);
-    metrics.compute(PUT_BYTES, state.tally().putBytes()::sum);
-    metrics.compute(STATE_ON_DISK, state::bytesOnDisk);
-    metrics.compute(DISK_FREE, () -> core.space().freeBytes());
-    metrics.compute(DISK_LOW, () -> one(core.space()::isLow));
-    metrics.computeEach(
+    metrics.registerCallback(PROPOSALS_APPLIED, () -> state.appliedMetadata().index());
+    metrics.registerCallback(QUOTA, () -> core.space().settings().quotaBytes());
+    metrics.registerCallback(DB_SIZE, state::dbSizeBytes);
+    metrics.registerCallback(DB_SIZE_IN_USE, state::dbSizeBytes);
+    metrics.registerCallback(CURRENT_REVISION, state::currentRevision);
+    metrics.registerCallback(COMPACT_REVISION, state::compactedRevision);
+    metrics.registerCallback(KEYS, state::keys);
+    metrics.registerCallback(RANGES, state::rangeCount);
+    metrics.registerCallback(SNAPSHOT_APPLYING, () -> oneIf(state::isReplacing));
+    metrics.registerCallback(COMPACTED_KEYS, state.stats().compactedKeys()::sum);
+    metrics.registerCallback(PUT_BYTES, state.stats().putBytes()::sum);
+    metrics.registerCallback(STATE_ON_DISK, state::bytesOnDisk);
+    metrics.registerCallback(DISK_FREE, () -> core.space().freeBytes());
+    metrics.registerCallback(DISK_LOW, () -> oneIf(core.space()::isLow));
+    metrics.registerMultiCallback(
         ALARMS,
         () ->
             state.alarms().stream()
@@ -212,38 +214,39 @@ final class MemberMetrics {
 
   private void bindFeatures(NodeConfig.Features features) {
     for (FeatureGate gate : FeatureGate.values()) {
-      metrics.compute(
-          FEATURES, () -> one(() -> features.isOn(gate)), gate.gateName(), gate.stage().name());
+      metrics.registerCallback(
+          FEATURES, () -> oneIf(() -> features.isOn(gate)), gate.gateName(), gate.stage().name());
     }
   }
 
   private void bindWatches(MemberCore.Running core) {
-    metrics.compute(WATCHERS, () -> core.watches().counts().watchers());
-    metrics.compute(EVENTS_SENT, core.watches()::sentEvents);
-    metrics.compute(WATCH_STREAMS, () -> core.watches().counts().streams());
-    metrics.compute(
+    metrics.registerCallback(WATCHERS, () -> core.watches().counts().watchers());
+    metrics.registerCallback(EVENTS_SENT, core.watches()::sentEvents);
+    metrics.registerCallback(WATCH_STREAMS, () -> core.watches().counts().streams());
+    metrics.registerCallback(
         SLOW_WATCHERS, () -> core.watches().counts().watchers() - core.watches().counts().synced());
   }
 
   private void bindPeers(MemberCore.Running core, Supplier<Map<Long, LinkFigures>> links) {
     String local = MemberId.format(core.memberId());
-    metrics.computeEach(
+    metrics.registerMultiCallback(
         KNOWN_PEERS,
         () ->
-            core.state().standing().members().members().stream()
+            core.state().appliedMetadata().members().members().stream()
                 .collect(toMap(member -> List.of(local, MemberId.format(member.id())), _ -> 1.0)));
-    metrics.compute(
-        SITE_MEMBERS, () -> core.state().standing().members().countInSiteOf(core.memberId()));
-    metrics.computeEach(
+    metrics.registerCallback(
+        SITE_MEMBERS,
+        () -> core.state().appliedMetadata().members().countInSiteOf(core.memberId()));
+    metrics.registerMultiCallback(
         ACTIVE_PEERS,
-        () -> each(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));
-    metrics.computeEach(DISCONNECTS, () -> this.links.disconnects(local));
-    metrics.computeEach(
-        LINK_P99, () -> each(links, List::of, link -> link.rttP99Nanos() / NANOS_PER_SECOND));
-    metrics.computeEach(LINK_LOSS, () -> each(links, List::of, LinkFigures::loss));
+        () -> perPeer(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));
+    metrics.registerMultiCallback(DISCONNECTS, () -> this.links.disconnects(local));
+    metrics.registerMultiCallback(
+        LINK_P99, () -> perPeer(links, List::of, link -> link.rttP99Nanos() / NANOS_PER_SECOND));
+    metrics.registerMultiCallback(LINK_LOSS, () -> perPeer(links, List::of, LinkFigures::loss));
   }
 
-  private static Map<List<String>, Double> each(
+  private static Map<List<String>, Double> perPeer(
       Supplier<Map<Long, LinkFigures>> links,
       Function<String, List<String>> labels,
       ToDoubleFunction<LinkFigures> value) {
@@ -254,24 +257,24 @@ final class MemberMetrics {
                 link -> value.applyAsDouble(link.getValue())));
   }
 
-  private void bindTiming(MemberCore.Running core, Meters measured) {
-    Supplier<Timing> timing = () -> core.state().standing().timing().current();
-    metrics.compute(TIMING_EPOCH, () -> timing.get().epoch());
-    seconds(TIMING_HEARTBEAT, () -> timing.get().heartbeatNanos());
-    seconds(TIMING_ELECTION, () -> timing.get().electionNanos());
-    seconds(QUORUM_CONTACT, () -> measured.contact().nowNanos());
-    seconds(QUORUM_CONTACT_PEAK, () -> measured.contact().figures().maxNanos());
-    seconds(PAUSE_P999, () -> measured.pauses().figures().p999Nanos());
-    seconds(PAUSE_MAX, () -> measured.pauses().figures().maxNanos());
-    seconds(SYNC_P99, () -> measured.disk().figures().p99Nanos());
-    seconds(OLDEST_UNSYNCED, () -> measured.disk().oldestUnsyncedNanos());
+  private void bindTiming(MemberCore.Running core, Meters meters) {
+    Supplier<Timing> timing = () -> core.state().appliedMetadata().timing().current();
+    metrics.registerCallback(TIMING_EPOCH, () -> timing.get().epoch());
+    bindSeconds(TIMING_HEARTBEAT, () -> timing.get().heartbeatNanos());
+    bindSeconds(TIMING_ELECTION, () -> timing.get().electionNanos());
+    bindSeconds(QUORUM_CONTACT, () -> meters.contact().currentGapNanos());
+    bindSeconds(QUORUM_CONTACT_PEAK, () -> meters.contact().figures().maxNanos());
+    bindSeconds(PAUSE_P999, () -> meters.pauses().figures().p999Nanos());
+    bindSeconds(PAUSE_MAX, () -> meters.pauses().figures().maxNanos());
+    bindSeconds(SYNC_P99, () -> meters.disk().figures().p99Nanos());
+    bindSeconds(OLDEST_UNSYNCED, () -> meters.disk().oldestUnsyncedNanos());
   }
 
-  private void seconds(Metric metric, LongSupplier nanos) {
-    metrics.compute(metric, () -> nanos.getAsLong() / NANOS_PER_SECOND);
+  private void bindSeconds(Metric metric, LongSupplier nanos) {
+    metrics.registerCallback(metric, () -> nanos.getAsLong() / NANOS_PER_SECOND);
   }
 
-  private static double one(BooleanSupplier holds) {
+  private static double oneIf(BooleanSupplier holds) {
     return holds.getAsBoolean() ? 1 : 0;
   }
 }

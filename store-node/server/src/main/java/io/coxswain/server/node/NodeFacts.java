@@ -50,7 +50,7 @@ record NodeFacts(
 
   @Override
   public boolean hasJoined() {
-    AppliedMetadata applied = state.standing();
+    AppliedMetadata applied = state.appliedMetadata();
     return applied.conf().contains(memberId) || applied.members().removedIds().contains(memberId);
   }
 
@@ -66,7 +66,7 @@ record NodeFacts(
 
   @Override
   public FeatureLevel featureLevel() {
-    return state.standing().features().level();
+    return state.appliedMetadata().features().level();
   }
 
   @Override
@@ -76,7 +76,7 @@ record NodeFacts(
 
   @Override
   public long appliedIndex() {
-    return state.standing().index();
+    return state.appliedMetadata().index();
   }
 
   @Override
@@ -101,7 +101,7 @@ record NodeFacts(
 
   @Override
   public long leasesOf(Tenant tenant) {
-    return state.leasesOf(tenant);
+    return state.leaseCount(tenant);
   }
 
   @Override

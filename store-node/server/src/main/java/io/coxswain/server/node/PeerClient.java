@@ -40,7 +40,7 @@ public final class PeerClient implements PeerLinks {
   private final Clock clock;
   private final OutgoingSnapshots snapshots;
   private final LogHolds holds;
-  private final PeerCalls asked;
+  private final PeerCalls calls;
   private final Mailbox<ConsensusEvent> consensus;
 
   /// @param known additional peers to connect to until the applied member list includes this member
@@ -71,19 +71,19 @@ public final class PeerClient implements PeerLinks {
             holds,
             lanes.applier(),
             new StateReports(lanes.consensus()));
-    this.asked = new ForwardClient(transport, deadlines);
+    this.calls = new ForwardClient(transport, deadlines);
   }
 
   @Override
   public void send(Message message) {
-    holds.sent(message);
+    holds.onSent(message);
     if (!transport.send(message) && message instanceof Message.Append) {
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.Unreachable(message.to())));
     }
   }
 
   @Override
-  public void read() {
+  public void drainIncoming() {
     transport.afterReads(() -> consensus.offerUrgent(new ConsensusEvent.PeersRead()));
   }
 
@@ -108,34 +108,34 @@ public final class PeerClient implements PeerLinks {
   }
 
   @Override
-  public Set<Long> longConnected() {
+  public Set<Long> stablyConnectedPeers() {
     long healthyNanos = Duration.ofSeconds(ReconfigCheck.HEALTHY_SECONDS).toNanos();
     long now = clock.nanoTime();
-    Set<Long> long5s = new HashSet<>();
+    Set<Long> connected = new HashSet<>();
     transport
-        .figures()
+        .linkStats()
         .forEach((id, link) -> {
           OptionalLong since = link.connectedSinceNanos();
           if (since.isPresent() && now - since.getAsLong() >= healthyNanos) {
-            long5s.add(id);
+            connected.add(id);
           }
         });
-    return long5s;
+    return connected;
   }
 
   @Override
-  public Map<Long, LinkFigures> figures() {
-    return transport.figures();
+  public Map<Long, LinkFigures> linkStats() {
+    return transport.linkStats();
   }
 
   @Override
-  public void settling(boolean settling) {
-    transport.settling(settling);
+  public void setSettling(boolean settling) {
+    transport.setSettling(settling);
   }
 
   /// The link measurements, for the admin service.
   List<Link> links() {
-    return transport.figures().entrySet().stream()
+    return transport.linkStats().entrySet().stream()
         .map(entry -> link(entry.getKey(), entry.getValue()))
         .toList();
   }
@@ -167,8 +167,8 @@ public final class PeerClient implements PeerLinks {
   }
 
   @Override
-  public PeerCalls asked() {
-    return asked;
+  public PeerCalls calls() {
+    return calls;
   }
 
   @Override

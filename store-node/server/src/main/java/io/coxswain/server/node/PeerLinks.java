@@ -18,7 +18,7 @@ interface PeerLinks {
 
   /// Asks the transport to read all peer messages that have arrived, and then to send
   /// `ConsensusEvent.PeersRead` to the consensus lane.
-  void read();
+  void drainIncoming();
 
   /// Sends a snapshot to a member that needs entries which the log has already dropped. The result
   /// is reported as `Input.SnapshotSent`.
@@ -31,16 +31,16 @@ interface PeerLinks {
   void update(MemberList members);
 
   /// The members that have been connected continuously for `ReconfigCheck#HEALTHY_SECONDS`.
-  Set<Long> longConnected();
+  Set<Long> stablyConnectedPeers();
 
   /// The measurements of the peer links, by member ID.
-  Map<Long, LinkFigures> figures();
+  Map<Long, LinkFigures> linkStats();
 
   /// Tells the meters at both ends of each link whether this member is starting or catching up.
-  void settling(boolean settling);
+  void setSettling(boolean settling);
 
   /// The client for request-response calls to peers.
-  PeerCalls asked();
+  PeerCalls calls();
 
   /// The timeouts of peer communication.
   Deadlines deadlines();

@@ -54,10 +54,10 @@ final class PeerNetwork {
         new PeerTransport.World(
             process.environment().clock(),
             process.environment().randomness(),
-            process.whole(),
+            process.dataDisk(),
             DataLayout.INCOMING,
             process.lanes(),
-            process.memberMetrics().links(),
+            process.memberMetrics().linkObserver(),
             tls);
     this.fatal = fatal;
     this.deadlines = new Deadlines(Duration.ofMillis(config.timing().electionMillis()));
@@ -79,11 +79,11 @@ final class PeerNetwork {
 
   /// Asks the peers at these addresses for their cluster, using a temporary transport that opens no
   /// port.
-  Bootstrap.Census.Cluster find(List<List<URI>> addresses)
+  Bootstrap.Census.Cluster findCluster(List<List<URI>> addresses)
       throws IOException, InterruptedException {
-    PeerIdentity nobody = new PeerIdentity(0, 0, process.bootId());
+    PeerIdentity anonymous = new PeerIdentity(0, 0, process.bootId());
     ThreadLanes lanes = new ThreadLanes(world.clock(), fatal, ThreadLanes.Afterwards.NONE);
-    PeerTransport.World asking =
+    PeerTransport.World temporary =
         new PeerTransport.World(
             world.clock(),
             world.randomness(),
@@ -95,11 +95,11 @@ final class PeerNetwork {
     try (lanes;
         PeerTransport transport =
             new PeerTransport(
-                nobody,
+                anonymous,
                 settings(),
-                asking,
+                temporary,
                 new PeerRequests(
-                    answers(nobody, BootstrapAnswers.Origin.NOBODY, _ -> {}),
+                    bootstrapResponder(anonymous, BootstrapAnswers.Origin.NONE, _ -> {}),
                     new IncomingSnapshots(new StateDirectory(world.disk()), _ -> {}),
                     revertGuard(_ -> {}),
                     () -> {}))) {
@@ -110,15 +110,15 @@ final class PeerNetwork {
   /// @param check verifies incoming snapshots
   /// @param onRemoved called, possibly more than once, when a peer reports that this member was
   ///     removed
-  /// @param onLost called, possibly more than once, when a peer's request shows that this member
+  /// @param onDataLost called, possibly more than once, when a peer's request shows that this member
   ///     has lost data
-  PeerRequests inbox(
-      Bootstrap.Plan plan, SnapshotCheck check, Runnable onRemoved, Consumer<StoreFault> onLost)
+  PeerRequests createRequestHandler(
+      Bootstrap.Plan plan, SnapshotCheck check, Runnable onRemoved, Consumer<StoreFault> onDataLost)
       throws IOException {
     return new PeerRequests(
-        answers(identity(plan), BootstrapAnswers.Origin.of(plan), onLost),
+        bootstrapResponder(identity(plan), BootstrapAnswers.Origin.of(plan), onDataLost),
         new IncomingSnapshots(new StateDirectory(world.disk()), check),
-        revertGuard(onLost),
+        revertGuard(onDataLost),
         onRemoved);
   }
 
@@ -126,18 +126,18 @@ final class PeerNetwork {
     return new RevertGuard(process.bootId(), new RevertMarker(world.disk()), onReverted);
   }
 
-  private BootstrapAnswers answers(
-      PeerIdentity self, BootstrapAnswers.Origin origin, Consumer<StoreFault> onLost)
+  private BootstrapAnswers bootstrapResponder(
+      PeerIdentity self, BootstrapAnswers.Origin origin, Consumer<StoreFault> onDataLost)
       throws IOException {
     return new BootstrapAnswers(
-        self, origin, DirectoryIds.read(world.disk(), new PassingThreads()), onLost);
+        self, origin, DirectoryIds.read(world.disk(), new PassingThreads()), onDataLost);
   }
 
   /// Opens the peer ports.
-  PeerTransport listen(Bootstrap.Plan plan, PeerRequests inbox) {
-    PeerTransport transport = new PeerTransport(identity(plan), settings(), world, inbox);
+  PeerTransport listen(Bootstrap.Plan plan, PeerRequests handler) {
+    PeerTransport transport = new PeerTransport(identity(plan), settings(), world, handler);
     process.resources().onClose(transport::terminate);
-    Listening.onAll(
+    Listening.openAll(
         config.urls().listenPeer(),
         "--listen-peer-urls",
         world.tls(),

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerRequests implements PeerHandler {
   private final BootstrapAnswers bootstrap;
   private final IncomingSnapshots snapshots;
-  private final RevertGuard reverted;
+  private final RevertGuard revertGuard;
   private final Runnable onRemoved;
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
@@ -41,44 +41,44 @@ public final class PeerRequests implements PeerHandler {
   public PeerRequests(
       BootstrapAnswers bootstrap,
       IncomingSnapshots snapshots,
-      RevertGuard reverted,
+      RevertGuard revertGuard,
       Runnable onRemoved) {
     this.bootstrap = bootstrap;
     this.snapshots = snapshots;
-    this.reverted = reverted;
+    this.revertGuard = revertGuard;
     this.onRemoved = onRemoved;
   }
 
   /// Starts serving forwarded requests, so that members which start together can compare their data
   /// hashes. Raft messages, including votes, are still dropped, so this member cannot become the
   /// leader yet.
-  void answerForwarded(MemberCore.Running core) {
+  void startServingForwarded(MemberCore.Running core) {
     forwarded =
         new ForwardHandler(
-            core.consensus()::leads,
+            core.consensus()::isLeader,
             core.lessor(),
             core.membership(),
             core.hashes(),
             core.tuner()::exchange,
             core.levels()::support);
-    level = () -> core.state().standing().features().level();
+    level = () -> core.state().appliedMetadata().features().level();
   }
 
   /// Sets the check for a damaged state. A damaged member rejects feature inspections, so that
   /// peers do not count it as healthy.
-  void reportDamage(BooleanSupplier damaged) {
+  void setDamageCheck(BooleanSupplier damaged) {
     this.damaged = damaged;
   }
 
   /// Starts accepting all peer traffic, including Raft messages.
   public void open(MemberCore.Running core) {
-    answerForwarded(core);
+    startServingForwarded(core);
     bootstrap.open(
         () -> core.consensus().view().term(),
-        core.state()::standing,
+        core.state()::appliedMetadata,
         () -> core.levels().support().getDataFormat());
-    reverted.open(core.logAtStart(), () -> core.state().standing().index());
-    consensus = core.consensusBox();
+    revertGuard.open(core.logAtStart(), () -> core.state().appliedMetadata().index());
+    consensus = core.consensusMailbox();
   }
 
   @Override
@@ -97,20 +97,20 @@ public final class PeerRequests implements PeerHandler {
 
   @Override
   public void onReachable(long peer) {
-    feed(new Input.Reachable(peer));
+    submit(new Input.Reachable(peer));
   }
 
   @Override
   public void onUnreachable(long peer) {
-    feed(new Input.Unreachable(peer));
+    submit(new Input.Unreachable(peer));
   }
 
   @Override
   public void onGone(long peer) {
-    feed(new Input.PeerGone(peer));
+    submit(new Input.PeerGone(peer));
   }
 
-  private void feed(Input input) {
+  private void submit(Input input) {
     Mailbox<ConsensusEvent> lane = consensus;
     if (lane != null) {
       lane.offerUrgent(new ConsensusEvent.Feed(input));
@@ -126,11 +126,11 @@ public final class PeerRequests implements PeerHandler {
   public CompletableFuture<ForwardReply> onForward(ForwardRequest request) {
     ForwardHandler handler = forwarded;
     if (handler != null && !(request.hasFeatureInspection() && damaged.getAsBoolean())) {
-      return handler.answer(request);
+      return handler.handle(request);
     }
     // NOT_LEADER would be mistaken for the response of a release without feature levels.
     return CompletableFuture.completedFuture(
-        ForwardCodec.failed(
+        ForwardCodec.errorReply(
             request.hasFeatureInspection() ? WireError.UNHEALTHY : WireError.NOT_LEADER));
   }
 
@@ -147,7 +147,7 @@ public final class PeerRequests implements PeerHandler {
           new IOException("this member has not joined the cluster yet"));
     }
     try {
-      snapshots.take(
+      snapshots.accept(
           message,
           directory,
           appliedIndex(),
@@ -160,12 +160,12 @@ public final class PeerRequests implements PeerHandler {
 
   @Override
   public long appliedIndex() {
-    return reverted.appliedIndex();
+    return revertGuard.appliedIndex();
   }
 
   @Override
-  public void onRemembered(long peer, AppliedProgress progress) {
-    reverted.check(peer, progress);
+  public void onOwnProgressReported(long peer, AppliedProgress progress) {
+    revertGuard.check(peer, progress);
   }
 
   @Override
@@ -179,7 +179,7 @@ public final class PeerRequests implements PeerHandler {
   }
 
   @Override
-  public boolean hasForgotten(long memberId) {
-    return bootstrap.hasForgotten(memberId);
+  public boolean revealsDataLoss(long memberId) {
+    return bootstrap.revealsDataLoss(memberId);
   }
 }

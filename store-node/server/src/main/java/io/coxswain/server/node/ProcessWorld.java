@@ -34,7 +34,7 @@ import java.util.Optional;
 /// The real system resources of one member, instrumented with metrics: its locked data directory,
 /// threads, clock and memory.
 ///
-/// @param whole the raw data directory, without `--wal-dir` and the WAL's disk reserve
+/// @param dataDisk the raw data directory, without `--wal-dir` and the WAL's disk reserve
 /// @param stores the state stores, without the wrapper that times them
 /// @param plaintextClients tracks the clients that connect in plaintext to a port that offers TLS
 /// @param bootId a random ID of this process run
@@ -45,7 +45,7 @@ import java.util.Optional;
 record ProcessWorld(
     Environment environment,
     Directories directories,
-    FileDisk whole,
+    FileDisk dataDisk,
     RocksStateStores stores,
     ThreadLanes lanes,
     Metrics metrics,
@@ -81,24 +81,26 @@ record ProcessWorld(
     SystemRandomness randomness = new SystemRandomness();
     Metrics metrics = new Metrics();
     MemberMetrics memberMetrics = new MemberMetrics(metrics);
-    Ledger memory = new Ledger(scratch ? SCRATCH_MEMORY : planOfThisProcess());
+    Ledger memory = new Ledger(scratch ? SCRATCH_MEMORY : memoryPlan());
     RocksStateStores stores =
         new RocksStateStores(
             dataDir, MemoryBudget.of(scratch ? SCRATCH_ROCKS_BYTES : memory.plan().rocksBytes()));
     resources.onClose(stores);
-    Disk disk = new TimedLogDisk(directories.disk(), clock, memberMetrics.logWrites());
+    Disk disk = new TimedLogDisk(directories.disk(), clock, memberMetrics.walWriteObserver());
     memberMetrics.bindMemory(memory, stores::memoryBytes);
     return new ProcessWorld(
         new Environment(
-            scratch ? ReservedDisk.withoutReserve(disk, randomness) : reserved(disk, randomness),
-            new TimedStateStores(stores, clock, memberMetrics.stores()),
+            scratch
+                ? ReservedDisk.withoutReserve(disk, randomness)
+                : withWalReserve(disk, randomness),
+            new TimedStateStores(stores, clock, memberMetrics.storeObserver()),
             clock,
             randomness,
             memory),
         directories,
         new FileDisk(dataDir),
         stores,
-        new ThreadLanes(clock, fatal, NettyLoops::afterReads),
+        new ThreadLanes(clock, fatal, NettyLoops::tryRunAfterReads),
         metrics,
         memberMetrics,
         Meters.of(clock, new SystemFiles()),
@@ -110,7 +112,7 @@ record ProcessWorld(
 
   /// The memory plan for the limits that the launcher set. Without the launcher, the limit is
   /// assumed to be twice the heap plus the direct memory.
-  static MemoryPlan planOfThisProcess() {
+  static MemoryPlan memoryPlan() {
     long heap = Runtime.getRuntime().maxMemory();
     long direct = PlatformDependent.estimateMaxDirectMemory();
     long limit = memoryLimitBytes();
@@ -123,7 +125,7 @@ record ProcessWorld(
   }
 
   /// Wraps the disk so that some of its space is reserved for the WAL.
-  private static ReservedDisk reserved(Disk whole, Randomness randomness) throws IOException {
+  private static ReservedDisk withWalReserve(Disk whole, Randomness randomness) throws IOException {
     return new ReservedDisk(
         whole, DiskSpaceMonitor.Margin.of(whole.capacityBytes()).reserveBytes(), randomness);
   }
@@ -142,7 +144,7 @@ record ProcessWorld(
   private Optional<TlsContexts> tls(TlsSide side, TlsSettings settings, PlaintextCallers plaintext)
       throws IOException {
     if (settings.selfSigned().isPresent()) {
-      new SelfSignedFiles(whole, environment.clock())
+      new SelfSignedFiles(dataDisk, environment.clock())
           .ensure(settings.own().orElseThrow(), settings.selfSigned().get());
     }
     Optional<TlsContexts> tls =
@@ -151,7 +153,7 @@ record ProcessWorld(
             .map(_ ->
                 new TlsContexts(side, settings, new SystemFiles(), environment.clock(), plaintext));
     tls.ifPresent(contexts ->
-        metrics.compute(
+        metrics.registerCallback(
             Metric.CERTIFICATE_EXPIRES,
             () -> contexts.expires().getEpochSecond(),
             side.toString()));

@@ -30,10 +30,10 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   private final PeerLinks peers;
   private final LeadershipNotifier notifier;
   private final RevertMarker reverted;
-  private final Witnesses witnesses;
+  private final Witnesses observers;
 
   /// Components that only observe consensus.
-  record Witnesses(Meters measured, LeaderFeed leaders, Ledger memory) {}
+  record Witnesses(Meters meters, LeaderFeed leaders, Ledger memory) {}
 
   ReadyHandler(
       Mailbox<LogCommand> log,
@@ -41,30 +41,30 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
       PeerLinks peers,
       LeadershipNotifier notifier,
       RevertMarker reverted,
-      Witnesses witnesses) {
+      Witnesses observers) {
     this.log = log;
     this.applier = applier;
     this.peers = peers;
     this.notifier = notifier;
     this.reverted = reverted;
-    this.witnesses = witnesses;
+    this.observers = observers;
   }
 
   @Override
   public void persist(Ready ready) {
     if (ready.mustSync()) {
-      witnesses.measured().disk().handed(ready.sequence());
+      observers.meters().disk().onSubmitted(ready.sequence());
     }
     LogCommand write =
         new LogCommand.Write(
             ready.sequence(), ready.entriesToPersist(), ready.hardState(), ready.mustSync());
-    LaneStuck.require(
+    LaneStuck.requireAccepted(
         ready.mustSync() ? log.offer(write) : log.offerDeferred(write), "the WAL writer");
   }
 
   @Override
   public void readLog(Ready.LogRead read) {
-    LaneStuck.require(
+    LaneStuck.requireAccepted(
         log.offer(new LogCommand.Read(read.from(), read.bytesMax())), "the WAL writer");
   }
 
@@ -75,12 +75,12 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
 
   @Override
   public void readPeers() {
-    peers.read();
+    peers.drainIncoming();
   }
 
   @Override
   public void apply(ApplierEvent event) {
-    LaneStuck.require(applier.take(event), "the applier");
+    LaneStuck.requireAccepted(applier.offer(event), "the applier");
   }
 
   @Override
@@ -99,37 +99,37 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
-  public void onConsensus(ConsensusView view) {
-    notifier.onConsensus(view);
-    witnesses.leaders().publish(new LeaderFeed.Lead(view.leader(), view.term()));
+  public void onLeaderOrTermChange(ConsensusView view) {
+    notifier.onLeaderOrTermChange(view);
+    observers.leaders().publish(new LeaderFeed.Lead(view.leader(), view.term()));
     if (view.role() != RoleKind.LEADER) {
-      witnesses.measured().contact().ended();
+      observers.meters().contact().onLeadershipLost();
     }
   }
 
   @Override
   public void onLogMemory(long bytes) {
-    witnesses.memory().hold(Share.LOG_TAIL, bytes);
+    observers.memory().setUsed(Share.LOG_TAIL, bytes);
   }
 
   @Override
   public void onInput(Input input, long nowNanos) {
-    witnesses.measured().campaigns().onInput(input, nowNanos);
+    observers.meters().campaigns().onInput(input, nowNanos);
   }
 
   @Override
   public void onRole(Ready.RoleChange change, long nowNanos) {
-    witnesses.measured().campaigns().onRole(change, nowNanos);
-    witnesses.measured().stalls().onRole(change, nowNanos);
+    observers.meters().campaigns().onRole(change, nowNanos);
+    observers.meters().stalls().onRole(change, nowNanos);
   }
 
   @Override
   public void onTermApplied(long term, long nowNanos) {
-    witnesses.measured().stalls().onTermApplied(term, nowNanos);
+    observers.meters().stalls().onTermApplied(term, nowNanos);
   }
 
   @Override
   public void onContactGap(long nanos) {
-    witnesses.measured().contact().observe(nanos);
+    observers.meters().contact().observe(nanos);
   }
 }

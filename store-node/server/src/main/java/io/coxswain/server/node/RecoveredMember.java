@@ -46,8 +46,8 @@ record RecoveredMember(
   /// @param wal the opened WAL; it is not retained, because it may hold megabytes of entries
   /// @param watchers notified of applied revisions
   /// @throws io.coxswain.server.fault.StoreFault if this member must not rejoin the cluster
-  static RecoveredMember read(
-      Environment world,
+  static RecoveredMember recover(
+      Environment environment,
       Mailboxes lanes,
       NodeConfig config,
       WriteAheadLog.Opened wal,
@@ -55,54 +55,65 @@ record RecoveredMember(
       MemberCore.Outside outside)
       throws IOException {
     RecoveredLog log = wal.recovered();
-    world.disk().makeRoomToStart();
+    environment.disk().releaseIfNearlyFull();
     long memberId = log.identity().memberId();
-    RequestIds ids = new RequestIds(BootCounter.next(world.disk()));
+    RequestIds ids = new RequestIds(BootCounter.next(environment.disk()));
     SpaceLimits limits =
         new SpaceLimits(
-            world.disk(),
+            environment.disk(),
             new SpaceSettings(config.limits().quotaBytes(), config.features().compaction()));
-    PendingCalls pending = PendingCalls.within(memberId, world.memory().plan().logTailBytes());
+    PendingCalls pending =
+        PendingCalls.withLimit(memberId, environment.memory().plan().logTailBytes());
     LeaseStore leases =
-        new LeaseStore(() -> lanes.lessor().offer(new Lessor.Event.Look()), world.memory().plan());
-    LargeEntryMarker largeEntry = new LargeEntryMarker(world.disk());
+        new LeaseStore(
+            () -> lanes.lessor().offer(new Lessor.Event.Look()), environment.memory().plan());
+    LargeEntryMarker largeEntry = new LargeEntryMarker(environment.disk());
     AppliedState state =
-        open(
-            world,
+        openState(
+            environment,
             log.snapshot(),
             new ReplicatedState.Neighbours(
                 leases,
                 watchers,
                 outside.work(),
-                new Callers(pending, world.memory().plan().answerBytes()),
+                new Callers(pending, environment.memory().plan().responseBytes()),
                 new TenantMeters(),
                 largeEntry),
             MemberCore.configuredTiming(config.timing()));
-    StartupChecks.lostState(state.standing(), log.snapshot());
+    StartupChecks.requireStateReachesWal(state.appliedMetadata(), log.snapshot());
     largeEntry.retry(state, from -> wal.log().read(from, RETRY_READ_BYTES));
-    StartupChecks.removed(state.standing(), memberId);
+    StartupChecks.requireNotRemoved(state.appliedMetadata(), memberId);
     return new RecoveredMember(
-        memberId, state, leases, raft(world, config, log, state.standing()), pending, ids, limits);
+        memberId,
+        state,
+        leases,
+        createRaftNode(environment, config, log, state.appliedMetadata()),
+        pending,
+        ids,
+        limits);
   }
 
-  private static AppliedState open(
-      Environment world, LogSnapshot safe, ReplicatedState.Neighbours neighbours, Timing configured)
+  private static AppliedState openState(
+      Environment environment,
+      LogSnapshot safe,
+      ReplicatedState.Neighbours neighbours,
+      Timing configured)
       throws IOException {
-    String directory = new StateDirectory(world.disk()).current(safe.index());
+    String directory = new StateDirectory(environment.disk()).recoverCurrent(safe.index());
     return new AppliedState(
-        world.stores(), directory, neighbours, configured, world.memory().plan());
+        environment.stores(), directory, neighbours, configured, environment.memory().plan());
   }
 
-  private static RaftNode raft(
-      Environment world, NodeConfig config, RecoveredLog log, AppliedMetadata standing) {
+  private static RaftNode createRaftNode(
+      Environment environment, NodeConfig config, RecoveredLog log, AppliedMetadata applied) {
     return new RaftNode(
-        RaftConfig.within(
+        RaftConfig.forMemoryBudget(
             log.identity().memberId(),
-            world.memory().plan().logTailBytes(),
+            environment.memory().plan().logTailBytes(),
             config.limits().maxLearners()),
         new Recovered(
-            log.hardState(), standing.index(), standing.conf(), standing.timing(), log.entries()),
-        bound -> Long.remainderUnsigned(world.randomness().nextLong(), bound),
-        world.clock().nanoTime());
+            log.hardState(), applied.index(), applied.conf(), applied.timing(), log.entries()),
+        bound -> Long.remainderUnsigned(environment.randomness().nextLong(), bound),
+        environment.clock().nanoTime());
   }
 }

@@ -46,14 +46,15 @@ public final class RestoreCommand {
           ? describeStaged(stage(source, root, dataDir, config))
           : describe(restoreInto(source, root, config), root);
     } catch (MalformedFile malformed) {
-      throw refused(
+      throw restoreFault(
           config,
           String.valueOf(malformed.getMessage()),
           "Copy the file again, or use another snapshot.");
     } catch (NoSuchFileException missing) {
-      throw refused(config, "the file " + missing.getFile() + " does not exist", "Check the path.");
+      throw restoreFault(
+          config, "the file " + missing.getFile() + " does not exist", "Check the path.");
     } catch (IOException | UncheckedIOException failed) {
-      throw refused(
+      throw restoreFault(
           config,
           "it cannot be read, or %s cannot be written (%s)"
               .formatted(dataDir, FileFailures.describe(failed)),
@@ -66,13 +67,13 @@ public final class RestoreCommand {
   static Runnable spaceCheck(RestoreConfig config) throws IOException {
     Disk disk = new FileDisk(Path.of(config.member().dataDir()));
     return !config.stage().isEmpty() && disk.exists(DataLayout.MEMBER)
-        ? StagingSpace.watch(disk)
+        ? StagingSpace.spaceCheck(disk)
         : () -> {};
   }
 
   /// Swaps in the restore that `--take-staged` names, if there is one. The lock keeps another
   /// restore from deleting it during the swap.
-  static void takeStaged(Disk disk, Path dataDir, NodeConfig config) throws IOException {
+  static void activateStaged(Disk disk, Path dataDir, NodeConfig config) throws IOException {
     String name = config.bootstrap().stagedRestore();
     if (!name.isEmpty() && disk.exists(DataLayout.STAGED + "/" + name + "/" + DataLayout.MEMBER)) {
       if (!config.walDir().isEmpty()) {
@@ -84,10 +85,10 @@ public final class RestoreCommand {
       }
       try (DataDirectoryLock _ =
           DataDirectoryLock.acquire(dataDir.resolve(DataLayout.STAGING_LOCK))) {
-        StagedRestore.take(disk, name);
+        StagedRestore.swapIn(disk, name);
       }
     } else {
-      StagedRestore.take(disk, name);
+      StagedRestore.swapIn(disk, name);
     }
   }
 
@@ -135,7 +136,7 @@ public final class RestoreCommand {
   private static Restore.Restored restore(
       Disk.File source, Disk disk, Path dataDir, RestoreConfig config) throws IOException {
     NodeConfig member = config.member();
-    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    MemoryPlan memory = ProcessWorld.memoryPlan();
     try (RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
       Restore.Restored restored =
@@ -198,7 +199,7 @@ public final class RestoreCommand {
                 .formatted(String.join(", ", restored.locked())));
   }
 
-  private static StoreFault refused(RestoreConfig config, String because, String remedy) {
+  private static StoreFault restoreFault(RestoreConfig config, String because, String remedy) {
     return new StoreFault(
         FaultCode.RESTORE_REFUSED, config.file() + " cannot be restored", because, remedy);
   }

@@ -13,27 +13,27 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Reports a running member's space usage, and updates its quota and compaction settings.
-record SpaceReport(DiskSpaceMonitor watch, AppliedState state, Ledger memory)
+record SpaceReport(DiskSpaceMonitor monitor, AppliedState state, Ledger memory)
     implements SpaceControl {
   @Override
   public SpaceStatus status() {
     SpaceStatus.Builder status =
         SpaceStatus.newBuilder()
-            .setSettings(watch.settings().toWire())
+            .setSettings(monitor.settings().toWire())
             .setUsedBytes(state.dbSizeBytes())
-            .setDiskBytes(watch.diskBytes())
-            .setDiskFreeBytes(watch.freeBytes())
-            .setDiskIsLow(watch.isLow())
+            .setDiskBytes(monitor.diskBytes())
+            .setDiskFreeBytes(monitor.freeBytes())
+            .setDiskIsLow(monitor.isLow())
             .addAllAlarms(state.alarms())
-            .setKeysBytes(memory.taken(Share.KEY_INDEX))
+            .setKeysBytes(memory.used(Share.KEY_INDEX))
             .setKeysBytesMax(memory.bytesMax(Share.KEY_INDEX));
-    watch.growthBytesPerHour().ifPresent(status::setGrowthBytesPerHour);
+    monitor.growthBytesPerHour().ifPresent(status::setGrowthBytesPerHour);
     return status.build();
   }
 
   @Override
   public CompletableFuture<SpaceSettings> configure(SpaceSettings next) {
-    return watch.configure(next);
+    return monitor.configure(next);
   }
 
   /// The details of the member's NOSPACE alarm, or empty if it has none.
@@ -44,8 +44,8 @@ record SpaceReport(DiskSpaceMonitor watch, AppliedState state, Ledger memory)
         .map(_ ->
             SpaceAlarm.newBuilder()
                 .setUsedBytes(state.dbSizeBytes())
-                .setQuotaBytes(watch.settings().quotaBytes())
-                .setDiskFreeBytes(watch.freeBytes())
+                .setQuotaBytes(monitor.settings().quotaBytes())
+                .setDiskFreeBytes(monitor.freeBytes())
                 .build());
   }
 }

@@ -14,7 +14,7 @@ final class StagingSpace implements ObservedFile.Observer {
 
   private final String subject;
   private final Disk disk;
-  private final long keptBytes;
+  private final long reservedBytes;
   private long uncheckedBytes;
 
   private StagingSpace(Disk disk, String subject) throws IOException {
@@ -22,7 +22,7 @@ final class StagingSpace implements ObservedFile.Observer {
     this.disk = disk;
     // The member raises NOSPACE below one margin. The second is for data that neither process has
     // flushed yet.
-    this.keptBytes = 2 * DiskSpaceMonitor.Margin.of(disk.capacityBytes()).bytes();
+    this.reservedBytes = 2 * DiskSpaceMonitor.Margin.of(disk.capacityBytes()).bytes();
   }
 
   /// @param name describes the source in the error message
@@ -30,18 +30,18 @@ final class StagingSpace implements ObservedFile.Observer {
   static Disk.File guard(Disk.File source, Disk disk, String name) throws IOException {
     StagingSpace space =
         new StagingSpace(disk, "%s of %d MiB".formatted(name, Math.ceilDiv(source.size(), MIB)));
-    space.require(source.size());
+    space.requireFreeSpace(source.size());
     return new ObservedFile(source, space);
   }
 
   /// Protects the member from working files in another directory, which may share its file system.
   ///
   /// @return a check that throws `RESTORE_REFUSED` once the disk is low on space
-  static Runnable watch(Disk disk) throws IOException {
+  static Runnable spaceCheck(Disk disk) throws IOException {
     StagingSpace space = new StagingSpace(disk, "The backup");
     return () -> {
       try {
-        space.require(
+        space.requireFreeSpace(
             0,
             "Enlarge the volume, delete the data that earlier restores left in replaced/, or keep"
                 + " the restore's working files on another disk (spec.backup.scratch, --scratch).");
@@ -51,19 +51,19 @@ final class StagingSpace implements ObservedFile.Observer {
     };
   }
 
-  private void require(long bytes) throws IOException {
-    require(
+  private void requireFreeSpace(long bytes) throws IOException {
+    requireFreeSpace(
         bytes, "Enlarge the volume, or delete the data that earlier restores left in replaced/.");
   }
 
-  private void require(long bytes, String remedy) throws IOException {
+  private void requireFreeSpace(long bytes, String remedy) throws IOException {
     long free = disk.freeBytes();
-    if (free - bytes < keptBytes) {
+    if (free - bytes < reservedBytes) {
       throw new StoreFault(
           FaultCode.RESTORE_REFUSED,
           subject + " cannot be staged",
           "the volume has %d MiB free, of which the member needs %d MiB"
-              .formatted(free / MIB, keptBytes / MIB),
+              .formatted(free / MIB, reservedBytes / MIB),
           remedy);
     }
   }
@@ -73,7 +73,7 @@ final class StagingSpace implements ObservedFile.Observer {
     uncheckedBytes += bytes;
     if (uncheckedBytes >= CHECKED_EVERY_BYTES) {
       uncheckedBytes = 0;
-      require(0);
+      requireFreeSpace(0);
     }
   }
 }

@@ -77,7 +77,7 @@ public final class StoreNode {
 
   private static final long LINK_POLL_MILLIS = 10;
 
-  private static final UrlComparison URLS = new UrlComparison(HostAddresses::of);
+  private static final UrlComparison URLS = new UrlComparison(HostAddresses::resolve);
 
   private final ProcessWorld world;
   private final NettyLoops loops;
@@ -109,13 +109,13 @@ public final class StoreNode {
       throws InterruptedException {
     Path dataDir = Path.of(config.dataDir()).toAbsolutePath();
     ThreadLanes.UncaughtFailure inLane =
-        DamageHandling.recording(new DamageMarker(new FileDisk(dataDir)), fatal);
+        DamageHandling.recordingHandler(new DamageMarker(new FileDisk(dataDir)), fatal);
     try {
       EtcdStart.convertIfNeeded(dataDir, config);
       return start(
           ProcessWorld.open(dataDir, config.walDir(), inLane), dataDir, config, fatal, removed);
     } catch (IOException failure) {
-      throw StartupChecks.unusable(dataDir, failure);
+      throw StartupChecks.dataDirFault(dataDir, failure);
     }
   }
 
@@ -132,7 +132,7 @@ public final class StoreNode {
         NewCluster cluster =
             NewCluster.of(config.bootstrap().cluster(), config.bootstrap().token());
         new WalBootstrap(world.environment().disk())
-            .bear(cluster, cluster.idOf(config.name()))
+            .bootstrap(cluster, cluster.idOf(config.name()))
             .log()
             .close();
       }
@@ -152,25 +152,27 @@ public final class StoreNode {
     // Added before the ports, so that it is closed after them.
     Resources storage = world.resources().add(new Resources());
     PeerNetwork network = new PeerNetwork(given, world, world.peerTls(given.tls().peers()), fatal);
-    Environment around = world.environment();
-    RestoreCommand.takeStaged(around.disk(), dataDir, given);
-    var _ = new FormatFile(around.disk()).read();
-    WalOwner owner = new WalOwner(around.disk());
+    Environment environment = world.environment();
+    RestoreCommand.activateStaged(environment.disk(), dataDir, given);
+    var _ = new FormatFile(environment.disk()).read();
+    WalOwner owner = new WalOwner(environment.disk());
     owner.check();
-    new DamageMarker(around.disk()).recheck(world.stores()::recheck);
-    NodeConfig config = discovered(given, around.disk());
+    new DamageMarker(environment.disk()).recheck(world.stores()::recheck);
+    NodeConfig config = discoverIfNeeded(given, environment.disk());
     new QuorumRecovery(
-            around.disk(),
+            environment.disk(),
             world.stores(),
-            around.randomness(),
+            environment.randomness(),
             MemberCore.configuredTiming(config.timing()))
-        .before(config.bootstrap(), config.name());
+        .runBeforeStart(config.bootstrap(), config.name());
     Bootstrap.Plan plan =
-        new Bootstrap(around.disk(), config, around.randomness(), URLS).plan(network::find);
-    PeerRequests inbox =
-        network.inbox(plan, world.stores()::verify, removed, lost -> fatal.inLane("peers", lost));
-    PeerTransport transport = network.listen(plan, inbox);
-    plan = new RemotePeers(transport).admit(plan);
+        new Bootstrap(environment.disk(), config, environment.randomness(), URLS)
+            .plan(network::findCluster);
+    PeerRequests peerRequests =
+        network.createRequestHandler(
+            plan, world.stores()::verify, removed, lost -> fatal.onFailure("peers", lost));
+    PeerTransport transport = network.listen(plan, peerRequests);
+    plan = new RemotePeers(transport).awaitAdmission(plan);
 
     Mailboxes mailboxes =
         world.scratch() ? Mailboxes.small(world.lanes()) : Mailboxes.of(world.lanes());
@@ -178,29 +180,35 @@ public final class StoreNode {
         new DamagedSnapshots(
             world.stores()::verifyCheckpoint,
             new LeadershipRequests(mailboxes.consensus())::stepDown);
-    world.memberMetrics().bindDamage(damage::found, () -> world.stores().damage().isPresent());
-    inbox.reportDamage(() -> world.stores().damage().isPresent());
+    world
+        .memberMetrics()
+        .bindDamage(damage::corruptCount, () -> world.stores().damage().isPresent());
+    peerRequests.setDamageCheck(() -> world.stores().damage().isPresent());
     PeerClient peers =
         new PeerClient(
             plan.identity().memberId(),
             transport,
             network.deadlines(),
             plan.known(),
-            around.disk(),
-            around.clock(),
+            environment.disk(),
+            environment.clock(),
             damage,
             mailboxes);
     WriteAheadLog.Opened log = plan.open();
     storage.onClose(log.log());
-    owner.mark(around.randomness());
+    owner.mark(environment.randomness());
     Late<ClientServer> clients = new Late<>("the client side");
     MemberCore.Running core =
         MemberCore.start(
-            around, mailboxes, config, log, outside(world, config, peers, clients, removed));
+            environment,
+            mailboxes,
+            config,
+            log,
+            coreDependencies(world, config, peers, clients, removed));
     storage.onClose(core.state());
-    takePart(core, config, inbox, peers.deadlines());
+    joinCluster(core, config, peerRequests, peers.deadlines());
     DamageHandling.startMonitor(world, core, peers);
-    world.memberMetrics().bind(core, config, world.meters(), peers::figures);
+    world.memberMetrics().bind(core, config, world.meters(), peers::linkStats);
     NettyLoops loops =
         new NettyLoops(Runtime.getRuntime().availableProcessors(), "client", core.pacer());
     world.resources().onClose(loops);
@@ -211,7 +219,7 @@ public final class StoreNode {
   }
 
   /// The state store is created last in a bootstrap, so a member that has one needs no discovery.
-  private static NodeConfig discovered(NodeConfig config, Disk disk)
+  private static NodeConfig discoverIfNeeded(NodeConfig config, Disk disk)
       throws IOException, InterruptedException {
     Optional<DiscoverySettings> discovery = config.bootstrap().discovery();
     return discovery.isEmpty() || new StateDirectory(disk).exists()
@@ -219,7 +227,7 @@ public final class StoreNode {
         : config.withInitialCluster(Discovery.run(config, discovery.get(), new SystemFiles()));
   }
 
-  private static MemberCore.Outside outside(
+  private static MemberCore.Outside coreDependencies(
       ProcessWorld world,
       NodeConfig config,
       PeerClient peers,
@@ -229,23 +237,23 @@ public final class StoreNode {
     return new MemberCore.Outside(
         peers,
         world.meters(),
-        world.memberMetrics().syncs(),
-        world.memberMetrics().applied(config.features().warningApplyDuration(), clock),
-        world.memberMetrics().work(clock),
+        world.memberMetrics().walSyncObserver(),
+        world.memberMetrics().applyObserver(config.features().warningApplyDuration(), clock),
+        world.memberMetrics().workObserver(clock),
         // The no-leader timeout can expire before the client server has been created.
-        () -> clients.ifThere(ClientServer::endStreamsThatRequireLeader),
+        () -> clients.ifPresent(ClientServer::endStreamsThatRequireLeader),
         removed);
   }
 
-  private static void takePart(
-      MemberCore.Running core, NodeConfig config, PeerRequests inbox, Deadlines deadlines)
+  private static void joinCluster(
+      MemberCore.Running core, NodeConfig config, PeerRequests peerRequests, Deadlines deadlines)
       throws InterruptedException {
     if (config.features().checks().initial()) {
-      inbox.answerForwarded(core);
+      peerRequests.startServingForwarded(core);
       InitialCorruptionCheck.require(
           core.memberId(), core.corruption().compare(0), deadlines.request());
     }
-    inbox.open(core);
+    peerRequests.open(core);
   }
 
   private static ClientServer clientServer(
@@ -256,39 +264,40 @@ public final class StoreNode {
       PeerAdmin peerAdmin,
       NettyLoops loops)
       throws IOException {
-    Environment around = world.environment();
-    Ledger memory = around.memory();
-    memory.measure(Share.KEY_INDEX, core.state()::indexBytes);
-    memory.measure(Share.CACHES, () -> core.state().cachedBytes() + core.watches().recentBytes());
+    Environment environment = world.environment();
+    Ledger memory = environment.memory();
+    memory.measureWith(Share.KEY_INDEX, core.state()::indexBytes);
+    memory.measureWith(Share.CACHES, () -> core.state().cachedBytes() + core.watches().ringBytes());
     Mailbox<Runnable> hashing = world.lanes().open("passwords", HASHING, _ -> Runnable::run);
     return new ClientServer(
         config,
         backend(
             core,
-            exports(world, config, core),
+            startExportLane(world, config, core),
             memory,
-            authentication(config.auth(), around.clock(), hashing, core.pacer())),
+            authentication(config.auth(), environment.clock(), hashing, core.pacer())),
         new Administration(
                 core,
                 world.meters(),
                 memory,
-                around.clock(),
+                environment.clock(),
                 peers::links,
                 world.plaintextClients())
             .services(config.name(), world.bootId(), peerAdmin),
         loops,
-        around.clock(),
-        around.randomness(),
+        environment.clock(),
+        environment.randomness(),
         world.metrics());
   }
 
-  private static Exports exports(ProcessWorld world, NodeConfig config, MemberCore.Running core) {
+  private static Exports startExportLane(
+      ProcessWorld world, NodeConfig config, MemberCore.Running core) {
     Lanes.Unstarted<Runnable> mailbox = world.lanes().mailbox("export", EXPORTS);
     ExportLane lane =
         new ExportLane(
             mailbox,
             core.state()::scanStore,
-            () -> core.state().standing().index(),
+            () -> core.state().appliedMetadata().index(),
             MemberCore.configuredTiming(config.timing()),
             world.environment().clock());
     mailbox.start(lane);
@@ -349,7 +358,7 @@ public final class StoreNode {
   /// Creates the JIT warm-up, which matches this member's configuration and yields to its load.
   WarmUp warmUp(NodeConfig config) {
     LongSupplier requests =
-        () -> core.state().standing().index() + world.metrics().total(Metric.GRPC_RECEIVED);
+        () -> core.state().appliedMetadata().index() + world.metrics().total(Metric.GRPC_RECEIVED);
     return WarmUp.of(
         config,
         new SystemLoad(new SystemFiles(), requests, Jvm::cpuNanos, memory()),
@@ -363,11 +372,11 @@ public final class StoreNode {
     FirstElection election =
         new FirstElection(
             core.memberId(),
-            () -> core.consensusBox().offer(new ConsensusEvent.Feed(new Input.Campaign())),
+            () -> core.consensusMailbox().offer(new ConsensusEvent.Feed(new Input.Campaign())),
             clock.nanoTime());
     while (election.check(
         core.consensus().view(),
-        Maps.transformValues(peers.figures(), LinkFigures::connected),
+        Maps.transformValues(peers.linkStats(), LinkFigures::connected),
         clock.nanoTime())) {
       Thread.sleep(LINK_POLL_MILLIS);
     }
@@ -375,7 +384,7 @@ public final class StoreNode {
   }
 
   /// Adds the process metrics to `/metrics`. It takes tens of milliseconds.
-  public void bindProcess() {
+  public void bindProcessMetrics() {
     world.metrics().bindProcess();
   }
 
@@ -386,7 +395,7 @@ public final class StoreNode {
   ///     removal request, it waits up to 5 s to send the response.
   public void stop(boolean removed) {
     LOG.info("stopping; transferring leadership first if this member is the leader");
-    handOver();
+    transferLeadership();
     core.requests().close();
     if (removed) {
       core.requests().failInFlight();
@@ -399,7 +408,7 @@ public final class StoreNode {
     LOG.info("stopped");
   }
 
-  private void handOver() {
+  private void transferLeadership() {
     try {
       core.leadership()
           .stepDown(MemberId.NONE)

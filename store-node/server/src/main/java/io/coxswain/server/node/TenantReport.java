@@ -30,7 +30,7 @@ record TenantReport(AppliedState state) {
         .setTenant(tenant)
         .setBytes(meters.usage(tenant, TenantResource.BYTES, usage.bytes()))
         .setKeys(meters.usage(tenant, TenantResource.KEYS, usage.keys()))
-        .setLeases(meters.usage(tenant, TenantResource.LEASES, state.leasesOf(tenant)))
+        .setLeases(meters.usage(tenant, TenantResource.LEASES, state.leaseCount(tenant)))
         .setWatchers(meters.usage(tenant, TenantResource.WATCHERS, meters.watchersOf(tenant)))
         .setKeyMemory(meters.usage(tenant, TenantResource.KEY_MEMORY, usage.keyMemory()))
         .setHistoryBytes(usage.historyBytes())
@@ -39,12 +39,13 @@ record TenantReport(AppliedState state) {
   }
 
   void bind(Metrics metrics) {
-    metrics.computeEach(LimitMetric.TENANT_USAGE, () -> samples(TenantUsage::getUsed));
-    metrics.computeEach(LimitMetric.TENANT_REJECTED, () -> samples(TenantUsage::getRejected));
-    metrics.computeEach(
+    metrics.registerMultiCallback(LimitMetric.TENANT_USAGE, () -> samples(TenantUsage::getUsed));
+    metrics.registerMultiCallback(
+        LimitMetric.TENANT_REJECTED, () -> samples(TenantUsage::getRejected));
+    metrics.registerMultiCallback(
         LimitMetric.TENANT_WOULD_REJECT, () -> samples(TenantUsage::getWouldReject));
-    metrics.computeEach(LimitMetric.TENANT_LIMIT, this::limits);
-    metrics.computeEach(LimitMetric.TENANT_WEIGHT, this::weights);
+    metrics.registerMultiCallback(LimitMetric.TENANT_LIMIT, this::limits);
+    metrics.registerMultiCallback(LimitMetric.TENANT_WEIGHT, this::weights);
   }
 
   private Map<List<String>, Double> samples(ToDoubleFunction<TenantUsage> value) {

@@ -86,9 +86,9 @@ public final class ToolSupport {
       Path copy,
       OutputStream file)
       throws IOException {
-    DataDirectoryCopy.make(dataDir, walDir, copy);
+    DataDirectoryCopy.copy(dataDir, walDir, copy);
     new WalOwner(new FileDisk(copy)).check();
-    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    MemoryPlan memory = ProcessWorld.memoryPlan();
     try (RocksStateStores stores =
         new RocksStateStores(copy, MemoryBudget.of(memory.rocksBytes()))) {
       return DataDirectoryExport.run(
@@ -98,7 +98,7 @@ public final class ToolSupport {
 
   /// Loads a snapshot file into RocksDB; see [Replica.Loader].
   public static Replica load(Path file, Path directory) throws IOException {
-    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    MemoryPlan memory = ProcessWorld.memoryPlan();
     new FileDisk(directory).createDirectories("");
     Closer resources = Closer.create();
     try (Disk.File source = FileDisk.openReadOnly(file)) {

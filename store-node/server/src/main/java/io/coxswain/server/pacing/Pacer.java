@@ -78,7 +78,7 @@ public final class Pacer implements Pacing {
   public void charge(Holder holder, Work work, long nanos) {
     if (enabled && (holder.isUser() || holder.equals(Holder.ANONYMOUS))) {
       synchronized (this) {
-        open(holder).charge(work, nanos);
+        accountOf(holder).charge(work, nanos);
       }
     }
   }
@@ -123,7 +123,8 @@ public final class Pacer implements Pacing {
           current.all().stream().anyMatch(each -> isEnforced(each) && each.getUsersCount() > 0);
       accounts.clear();
     }
-    meters.drainWrites((user, writes) -> open(Holder.user(user)).addLoad(writes * APPLY_NANOS));
+    meters.drainWrites(
+        (user, writes) -> accountOf(Holder.user(user)).addLoad(writes * APPLY_NANOS));
     accounts.values().forEach(account -> account.endRound(elapsedNanos));
     accounts.values().removeIf(Account::isIdle);
     markHeavyAccounts();
@@ -185,7 +186,7 @@ public final class Pacer implements Pacing {
     return account != null && account.mustWait(work);
   }
 
-  private Account open(Holder holder) {
+  private Account accountOf(Holder holder) {
     Tenant tenant = tenantOf(holder);
     return tenant == null
         ? accounts.computeIfAbsent(holder, _ -> new Account(1, false))

@@ -38,7 +38,7 @@ public final class AddressBook {
 
   /// Learns the addresses of a peer that opened a stream, if its member list is newer. Returns
   /// whether they changed.
-  public synchronized boolean called(Route route) {
+  public synchronized boolean learnFrom(Route route) {
     long id = route.getFromId();
     boolean newer = route.getMembershipIndex() > membershipIndex && route.getPeerUrlsCount() > 0;
     if (!newer || (callers.size() >= CALLERS_MAX && !callers.containsKey(id))) {
@@ -68,7 +68,7 @@ public final class AddressBook {
   }
 
   /// Builds the route that this member sends first on a stream to the member `to`.
-  public synchronized Route introduce(long to) {
+  public synchronized Route handshakeRoute(long to) {
     Route.Builder route = self.routeTo(to).toBuilder().setMembershipIndex(membershipIndex);
     members
         .getOrDefault(self.memberId(), List.of())

@@ -33,7 +33,7 @@ final class CallerSocket implements ServerInterceptor {
 
     /// Returns the address that the caller reports, if a sidecar hides the socket's real address
     /// and the reported one is a unicast address of another host.
-    Optional<InetAddress> behindSidecar(byte[] stated) {
+    Optional<InetAddress> addressBehindSidecar(byte[] stated) {
       try {
         InetAddress caller = InetAddress.getByAddress(stated);
         boolean unicast =

@@ -36,7 +36,7 @@ final class Dialer {
 
   /// Replaces a URL that has no host. The name never resolves (RFC 6761), so the dial fails and the
   /// member's next URL is tried.
-  private static final Endpoint NOWHERE = new Endpoint("no-host.invalid", DEFAULT_PORT);
+  private static final Endpoint UNRESOLVABLE = new Endpoint("no-host.invalid", DEFAULT_PORT);
 
   private final OpenChannels channels = new OpenChannels();
   private final PeerSettings settings;
@@ -67,7 +67,7 @@ final class Dialer {
       EventLoopGroup group,
       Consumer<Channel> sockets) {
     return channels.add(
-        secured(builder(address, sockets), address)
+        configureTls(builder(address, sockets), address)
             .setNameResolverArg(PeerNames.PINNED, pinned)
             .eventLoopGroup(group)
             .directExecutor()
@@ -91,7 +91,7 @@ final class Dialer {
       URI address, InetSocketAddress remote, EventLoopGroup group, ChannelHandler... handlers) {
     return new Bootstrap()
         .group(group)
-        .channel(Sockets.connecting(false))
+        .channel(Sockets.clientChannelType(false))
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(
             ChannelOption.CONNECT_TIMEOUT_MILLIS,
@@ -111,7 +111,7 @@ final class Dialer {
 
   private SslHandler tlsHandler(Channel socket, Endpoint member) {
     SslHandler handler =
-        tls.orElseThrow().calling().newHandler(socket.alloc(), member.host(), member.port());
+        tls.orElseThrow().clientContext().newHandler(socket.alloc(), member.host(), member.port());
     SSLParameters parameters = handler.engine().getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     handler.engine().setSSLParameters(parameters);
@@ -122,7 +122,8 @@ final class Dialer {
   private static NettyChannelBuilder builder(URI address, Consumer<Channel> sockets) {
     Optional<String> file = Endpoint.socketFile(address);
     if (file.isEmpty()) {
-      ChannelFactory<Channel> tcp = new ReflectiveChannelFactory<>(Sockets.connecting(false));
+      ChannelFactory<Channel> tcp =
+          new ReflectiveChannelFactory<>(Sockets.clientChannelType(false));
       return NettyChannelBuilder.forTarget(PeerNames.target(endpoint(address)))
           .channelFactory(() -> {
             Channel socket = tcp.newChannel();
@@ -132,20 +133,20 @@ final class Dialer {
     }
     DomainSocketAddress socket = new DomainSocketAddress(file.get());
     return NettyChannelBuilder.forAddress(socket)
-        .channelType(Sockets.connecting(true), DomainSocketAddress.class)
+        .channelType(Sockets.clientChannelType(true), DomainSocketAddress.class)
         .withOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(socket))
         .overrideAuthority(Objects.requireNonNullElse(address.getHost(), "localhost"));
   }
 
   /// Configures TLS. An https URL is never dialed in plaintext, even if this member has no
   /// certificate.
-  private NettyChannelBuilder secured(NettyChannelBuilder builder, URI address) {
+  private NettyChannelBuilder configureTls(NettyChannelBuilder builder, URI address) {
     if (!Endpoint.isTls(address)) {
       return builder.usePlaintext();
     }
     return tls.map(contexts ->
             builder
-                .sslContext(contexts.calling())
+                .sslContext(contexts.clientContext())
                 .intercept(new HandshakeReporter(contexts, address.toString())))
         .orElse(builder);
   }
@@ -159,13 +160,13 @@ final class Dialer {
   }
 
   private static Endpoint endpoint(URI address) {
-    Endpoint given = Endpoint.of(address).orElse(NOWHERE);
+    Endpoint given = Endpoint.of(address).orElse(UNRESOLVABLE);
     return given.port() < 0 ? new Endpoint(given.host(), DEFAULT_PORT) : given;
   }
 
   /// Whether a dial failed with "Connection refused". This proves that the member's process is not
   /// running, unlike a timeout, a missing route or a failed lookup.
-  static boolean refused(Throwable failure) {
+  static boolean isConnectionRefused(Throwable failure) {
     @Nullable Throwable cause = failure;
     while (cause != null) {
       if (cause instanceof ConnectException && isRefusal(cause.getMessage())) {

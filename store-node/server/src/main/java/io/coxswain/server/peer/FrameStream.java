@@ -49,12 +49,12 @@ final class FrameStream implements OutgoingStream {
             write(first);
             flush();
           } else {
-            listener.onEnd(failed(connected.cause()));
+            listener.onEnd(unavailable(connected.cause()));
           }
         });
   }
 
-  private static Status failed(Throwable cause) {
+  private static Status unavailable(Throwable cause) {
     return Status.UNAVAILABLE.withDescription(cause.toString()).withCause(cause);
   }
 
@@ -123,7 +123,7 @@ final class FrameStream implements OutgoingStream {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      context.executor().execute(() -> listener.onEnd(failed(failure)));
+      context.executor().execute(() -> listener.onEnd(unavailable(failure)));
       var _ = context.close();
     }
 

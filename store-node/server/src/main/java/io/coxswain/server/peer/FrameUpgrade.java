@@ -31,7 +31,7 @@ final class FrameUpgrade {
   void tick(LinkConnection current, long nowNanos) {
     if (attempt != null) {
       if (attempt.silentNanos(nowNanos, true)
-          > context.settings().deadlines().silence().toNanos()) {
+          > context.settings().deadlines().redialTimeout().toNanos()) {
         failed(Status.UNAVAILABLE.withDescription("it does not respond"));
       }
     } else if (pause.isPositive()) {
@@ -41,7 +41,7 @@ final class FrameUpgrade {
           .withFrames()
           .ifPresent(next -> {
             attempt = next;
-            next.open(context.addresses().introduce(peer));
+            next.open(context.addresses().handshakeRoute(peer));
           });
     }
   }

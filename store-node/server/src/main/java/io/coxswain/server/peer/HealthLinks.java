@@ -18,5 +18,5 @@ public interface HealthLinks {
   Map<Long, Reception.Signs> takeSigns();
 
   /// Sends a request to one member. Fails if there is no response in time.
-  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration patience);
+  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout);
 }

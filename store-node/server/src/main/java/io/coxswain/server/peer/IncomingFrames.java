@@ -22,7 +22,7 @@ final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
   private final Channel channel;
   private final EventLoop loop;
   private final IncomingStream stream;
-  private final Future<?> greetingTimeout;
+  private final Future<?> handshakeTimeout;
   private volatile State state = State.NEW;
 
   private enum State {
@@ -35,25 +35,25 @@ final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
     super(Envelope.class);
     this.channel = channel;
     this.loop = loop;
-    this.greetingTimeout =
+    this.handshakeTimeout =
         channel
             .eventLoop()
             .schedule(this::close, Deadlines.FIRST_RESPONSE.toNanos(), TimeUnit.NANOSECONDS);
-    this.stream = service.incoming(purpose, CallerSocket.originOf(channel), this);
+    this.stream = service.newIncomingStream(purpose, CallerSocket.originOf(channel), this);
   }
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, Envelope envelope) {
     switch (state) {
-      case NEW -> move(envelope);
+      case NEW -> moveToLoop(envelope);
       case MOVING -> close();
       case OPEN -> stream.onNext(envelope);
     }
   }
 
-  private void move(Envelope first) {
+  private void moveToLoop(Envelope first) {
     state = State.MOVING;
-    greetingTimeout.cancel(false);
+    handshakeTimeout.cancel(false);
     var _ =
         channel
             .deregister()
@@ -71,14 +71,14 @@ final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    greetingTimeout.cancel(false);
+    handshakeTimeout.cancel(false);
     stream.end();
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
     if (failure instanceof TooLongFrameException) {
-      stream.dropped(failure);
+      stream.reportDropped(failure);
     }
     close();
   }

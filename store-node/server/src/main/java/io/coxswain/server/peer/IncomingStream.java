@@ -24,7 +24,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private final PeerIdentity self;
   private final PeerHandler handler;
   private final Clock clock;
-  private final LinkObserver witness;
+  private final LinkObserver observer;
   private final Replies replies;
   private final RateLimitedLog log;
   private final CallerSocket.Origin origin;
@@ -34,7 +34,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   /// Set by the first envelope with a checksum. After that, a missing checksum counts as
   /// corruption.
-  private boolean sealed;
+  private boolean checksumRequired;
 
   /// Sends responses to the peer that opened the stream.
   interface Replies {
@@ -59,7 +59,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     this.self = self;
     this.handler = handler;
     this.clock = world.clock();
-    this.witness = world.witness();
+    this.observer = world.observer();
     this.replies = replies;
     this.log = log;
     this.origin = origin;
@@ -71,37 +71,37 @@ final class IncomingStream implements StreamObserver<Envelope> {
       return;
     }
     long arrivedNanos = clock.nanoTime();
-    sealed |= envelope.hasCrc32C();
-    if (sealed != envelope.hasCrc32C() || EnvelopeCodec.isDamaged(envelope)) {
-      service.meter(peer).ifPresent(meter -> meter.damaged(arrivedNanos));
+    checksumRequired |= envelope.hasCrc32C();
+    if (checksumRequired != envelope.hasCrc32C() || EnvelopeCodec.isDamaged(envelope)) {
+      service.meter(peer).ifPresent(meter -> meter.recordChecksumFailure(arrivedNanos));
       log.warn(
           "received a peer message with a wrong checksum; closing the connection", peer, Map.of());
-      turnAway(Checksums.DAMAGED);
+      reject(Checksums.DAMAGED);
       return;
     }
-    if (peer == MemberId.NONE && !greet(envelope)) {
+    if (peer == MemberId.NONE && !handshake(envelope)) {
       return;
     }
     // The peer may have been removed, or the feature level raised, since this stream was opened.
-    Optional<Status> refusal = service.refusalOfSender(route);
+    Optional<Status> refusal = service.checkSender(route);
     if (refusal.isPresent()) {
-      turnAway(refusal.get());
+      reject(refusal.get());
       return;
     }
-    witness.received(peer, envelope.getSerializedSize());
+    observer.received(peer, envelope.getSerializedSize());
     if (purpose == Purpose.CONTROL && !envelope.getCallerAddress().isEmpty()) {
       origin
-          .behindSidecar(envelope.getCallerAddress().toByteArray())
+          .addressBehindSidecar(envelope.getCallerAddress().toByteArray())
           .ifPresent(address -> {
             service.callers().opened(peer, this, address);
-            service.greeted(route);
+            service.onHandshake(route);
           });
     }
     if (envelope.hasMessage()) {
-      take(envelope);
+      deliver(envelope);
     }
     if (envelope.hasProbe() || !envelope.hasMessage()) {
-      service.meter(peer).ifPresent(meter -> noteSigns(meter.reception(), envelope));
+      service.meter(peer).ifPresent(meter -> recordLiveness(meter.reception(), envelope));
     }
     if (envelope.hasProbe()) {
       echo(envelope.getProbe(), arrivedNanos);
@@ -110,22 +110,22 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   /// Records the peer's signs of life. It subscribes each time, because this member's own link to
   /// the peer can be created after the stream.
-  private void noteSigns(Reception reception, Envelope envelope) {
-    service.reads().subscribe(origin, () -> reception.arrived(purpose));
-    reception.arrived(purpose);
+  private void recordLiveness(Reception reception, Envelope envelope) {
+    service.reads().subscribe(origin, () -> reception.recordArrival(purpose));
+    reception.recordArrival(purpose);
     if (purpose == Purpose.CONTROL && envelope.hasProbe()) {
-      reception.applied(envelope.getProbe().getAppliedIndex());
+      reception.setAppliedIndex(envelope.getProbe().getAppliedIndex());
     }
     if (envelope.hasHealth()) {
-      reception.reported(envelope.getHealth());
+      reception.setReport(envelope.getHealth());
     }
   }
 
   private void echo(Probe probe, long arrivedNanos) {
     Optional<LinkMeter> meter = service.meter(peer);
     meter.ifPresent(known -> {
-      known.heard(arrivedNanos, probe.getSettling());
-      service.progress().heard(peer, route.getBootId(), probe.getAppliedIndex());
+      known.recordProbe(arrivedNanos, probe.getSettling());
+      service.progress().recordApplied(peer, route.getBootId(), probe.getAppliedIndex());
     });
     // Skip an echo that would be queued, because it would measure the queue and not the network.
     if (replies.isReady()) {
@@ -140,10 +140,10 @@ final class IncomingStream implements StreamObserver<Envelope> {
     }
   }
 
-  private boolean greet(Envelope first) {
+  private boolean handshake(Envelope first) {
     Optional<Status> refusal = service.check(first.getRoute());
     if (refusal.isPresent()) {
-      turnAway(refusal.get());
+      reject(refusal.get());
       return false;
     }
     route = first.getRoute();
@@ -158,7 +158,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     if (purpose == Purpose.CONTROL) {
       origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
     }
-    service.greeted(route);
+    service.onHandshake(route);
     return true;
   }
 
@@ -167,12 +167,12 @@ final class IncomingStream implements StreamObserver<Envelope> {
     service.callers().ended(peer, this);
   }
 
-  private void turnAway(Status why) {
+  private void reject(Status why) {
     end();
     replies.end(why);
   }
 
-  private void take(Envelope envelope) {
+  private void deliver(Envelope envelope) {
     try {
       Message message = MessageDecoder.decode(envelope);
       if (message.from() != peer || message.to() != self.memberId()) {
@@ -181,13 +181,13 @@ final class IncomingStream implements StreamObserver<Envelope> {
                 .formatted(MemberId.format(message.from()), MemberId.format(message.to())));
       }
       handler.onMessage(purpose, message);
-    } catch (UnreadableEntry nonsense) {
-      dropped(nonsense);
+    } catch (UnreadableEntry invalid) {
+      reportDropped(invalid);
     }
   }
 
-  void dropped(Throwable why) {
-    witness.unreadable(peer);
+  void reportDropped(Throwable why) {
+    observer.unreadable(peer);
     log.warn("dropped a peer message", peer, Map.of("reason", String.valueOf(why.getMessage())));
   }
 

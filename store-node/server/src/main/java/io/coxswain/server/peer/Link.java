@@ -39,10 +39,10 @@ final class Link {
   private final LinkContext context;
   private final EventLoop loop;
   private final LinkListener listener;
-  private final SendQueue waiting;
+  private final SendQueue queue;
   private final RedialDelay backoff;
   private final LinkMeter meter;
-  private final AtomicBoolean drainAsked = new AtomicBoolean();
+  private final AtomicBoolean drainScheduled = new AtomicBoolean();
   private final DialBack dialBack;
   private final FrameUpgrade upgrade;
   private volatile boolean up;
@@ -50,7 +50,7 @@ final class Link {
 
   // The following fields are confined to the event loop.
   private List<URI> addresses = List.of();
-  private int turn;
+  private int nextAddressIndex;
   private @Nullable LinkConnection connection;
 
   /// The connection being dialed after an address change. `connection` is used until it is up.
@@ -81,7 +81,7 @@ final class Link {
     this.loop = context.group(purpose).next();
     this.listener = listener;
     this.meter = meter;
-    this.waiting =
+    this.queue =
         new SendQueue(context.settings().waitingMax(), context.settings().waitingBytesMax());
     this.backoff =
         new RedialDelay(
@@ -96,7 +96,7 @@ final class Link {
   }
 
   /// Starts a dial-back if the link is down, because the peer has connected and so is running.
-  void called() {
+  void onPeerConnected() {
     loop.execute(() -> {
       if (!up && !closed && !addresses.isEmpty()) {
         dialBack.start();
@@ -111,12 +111,12 @@ final class Link {
   private LinkConnection dialCaller(InetAddress caller) {
     LinkConnection next =
         new LinkConnection(this, context, purpose, addresses.getFirst(), Optional.of(caller));
-    next.open(context.addresses().introduce(peer));
+    next.open(context.addresses().handshakeRoute(peer));
     return next;
   }
 
   /// Switches to the dial-back connection, which responded before the dial by name.
-  private void adopt(LinkConnection next, Route route) {
+  private void adoptDialBack(LinkConnection next, Route route) {
     if (!isPeer(route)) {
       dialBack.abandon();
       return;
@@ -127,7 +127,7 @@ final class Link {
     if (byName != null) {
       byName.close();
     }
-    greet(next, route, context.clock().nanoTime());
+    completeHandshake(next, route, context.clock().nanoTime());
   }
 
   /// Sets the addresses to dial in rotation. A working connection is used until its replacement is
@@ -137,7 +137,7 @@ final class Link {
       boolean first = addresses.isEmpty();
       boolean keep = addresses.equals(next);
       addresses = List.copyOf(next);
-      turn = 0;
+      nextAddressIndex = 0;
       if (first) {
         scheduleTick();
         dial();
@@ -145,25 +145,25 @@ final class Link {
         dialSuccessor();
       } else if (!keep) {
         dialBack.abandon();
-        broken(connection, Status.CANCELLED.withDescription("its addresses have changed"));
+        onBroken(connection, Status.CANCELLED.withDescription("its addresses have changed"));
       }
     });
   }
 
   /// Queues a message. Drops it and returns false if the link is down or its queue is full.
   boolean send(Message message) {
-    if (!up || !waiting.offer(message)) {
+    if (!up || !queue.offer(message)) {
       meter.sendFailed(1);
       return false;
     }
-    if (drainAsked.compareAndSet(false, true)) {
+    if (drainScheduled.compareAndSet(false, true)) {
       loop.execute(this::drain);
     }
     return true;
   }
 
   /// Sends an envelope without a Raft message, unless the link is down or congested.
-  void signal(Envelope.Builder envelope) {
+  void sendEnvelope(Envelope.Builder envelope) {
     loop.execute(() -> {
       LinkConnection current = connection;
       if (up && current != null && current.isReady()) {
@@ -186,11 +186,11 @@ final class Link {
       LinkConnection last = connection;
       connection = null;
       if (last != null && up) {
-        retire(last);
+        closeGracefully(last);
       } else if (last != null) {
         last.close();
       }
-      goDown();
+      markDown();
       dialSuccessor(); // On a closed link, this only closes the successor.
     });
   }
@@ -199,11 +199,11 @@ final class Link {
     if (closed || connection != null) {
       return;
     }
-    URI address = addresses.get(turn++ % addresses.size());
+    URI address = addresses.get(nextAddressIndex++ % addresses.size());
     LinkConnection next = new LinkConnection(this, context, purpose, address, Optional.empty());
     connection = next;
     dialBack.start();
-    next.open(context.addresses().introduce(peer));
+    next.open(context.addresses().handshakeRoute(peer));
   }
 
   /// Dials a new address while the old connection stays in use, so that no queued message is lost.
@@ -219,19 +219,24 @@ final class Link {
     }
     LinkConnection next =
         new LinkConnection(
-            this, context, purpose, addresses.get(turn++ % addresses.size()), Optional.empty());
+            this,
+            context,
+            purpose,
+            addresses.get(nextAddressIndex++ % addresses.size()),
+            Optional.empty());
     successor = next;
-    next.open(context.addresses().introduce(peer));
+    next.open(context.addresses().handshakeRoute(peer));
   }
 
   /// Switches to the successor after its handshake. If a different process responded, the old
   /// connection is treated as broken.
-  private void takeOver(LinkConnection next, Route route) {
+  private void switchToSuccessor(LinkConnection next, Route route) {
     LinkConnection before = connection;
     long now = context.clock().nanoTime();
     if (before == null || route.getBootId() != bootId || route.getFromId() != peer) {
-      broken(before, Status.UNAVAILABLE.withDescription("another process responds at its address"));
-      greet(next, route, now);
+      onBroken(
+          before, Status.UNAVAILABLE.withDescription("another process responds at its address"));
+      completeHandshake(next, route, now);
       return;
     }
     successor = null;
@@ -249,41 +254,41 @@ final class Link {
 
   private void replace(LinkConnection before, LinkConnection next, Route route) {
     connection = next;
-    next.greeted(route, context.clock().nanoTime());
+    next.onHandshake(route, context.clock().nanoTime());
     pinnedTo = next.pinnedTo();
-    retire(before);
+    closeGracefully(before);
     drain();
   }
 
   /// Closes a connection gracefully, or by force after the linger timeout.
-  private void retire(LinkConnection last) {
+  private void closeGracefully(LinkConnection last) {
     last.finish();
     long linger = context.settings().deadlines().linger(peer).toNanos();
     var _ = loop.schedule(last::close, linger, TimeUnit.NANOSECONDS);
   }
 
   private void drain() {
-    drainAsked.set(false);
+    drainScheduled.set(false);
     LinkConnection current = connection;
     if (current == null || !up) {
       return;
     }
     while (current.isReady()) {
-      Message message = waiting.poll();
+      Message message = queue.poll();
       if (message == null) {
         break;
       }
       send(
           current,
           MessageEncoder.encode(message),
-          current.carriesProbe(context.clock().nanoTime()));
+          current.shouldAttachProbe(context.clock().nanoTime()));
     }
     current.flush();
   }
 
   private void send(LinkConnection over, Envelope.Builder envelope, boolean probe) {
     long now = context.clock().nanoTime();
-    meter.sent(over.send(envelope, probe, meter.isSettling(), now));
+    meter.recordSent(over.send(envelope, probe, meter.isSettling(), now));
   }
 
   private void scheduleTick() {
@@ -294,18 +299,18 @@ final class Link {
   /// Probes an idle connection, and closes one that does not respond.
   private void tick() {
     long now = context.clock().nanoTime();
-    dialBack.expire(now, context.settings().deadlines().silence());
+    dialBack.expire(now, context.settings().deadlines().redialTimeout());
     LinkConnection current = connection;
     if (closed || current == null) {
       return;
     }
     if (up && purpose == Purpose.CONTROL) {
-      current.inspect(meter, now);
+      current.reportTcpInfo(meter, now);
     }
-    if (current.silentNanos(now, waiting.isEmpty())
-        > context.settings().deadlines().silence().toNanos()) {
-      broken(current, Status.UNAVAILABLE.withDescription("it does not respond"));
-    } else if (up && current.wantsProbe(now) && current.isReady()) {
+    if (current.silentNanos(now, queue.isEmpty())
+        > context.settings().deadlines().redialTimeout().toNanos()) {
+      onBroken(current, Status.UNAVAILABLE.withDescription("it does not respond"));
+    } else if (up && current.isProbeDue(now) && current.isReady()) {
       send(current, Envelope.newBuilder(), true);
       current.flush();
     }
@@ -316,7 +321,7 @@ final class Link {
 
   /// Resumes sending when the stream becomes writable.
   void onReady(LinkConnection from) {
-    onLoop(() -> {
+    runOnLoop(() -> {
       if (from == connection) {
         drain();
       }
@@ -324,51 +329,51 @@ final class Link {
   }
 
   void onEnvelope(LinkConnection from, Envelope envelope) {
-    onLoop(() -> {
+    runOnLoop(() -> {
       if (from == successor && envelope.hasRoute()) {
-        takeOver(from, envelope.getRoute());
+        switchToSuccessor(from, envelope.getRoute());
       } else if (dialBack.owns(from)) {
-        adopt(from, envelope.getRoute());
+        adoptDialBack(from, envelope.getRoute());
       } else if (upgrade.owns(from)) {
         upgradeTo(from, envelope.getRoute());
       } else if (from == connection) {
-        take(from, envelope);
+        handleResponse(from, envelope);
       }
     });
   }
 
-  private void take(LinkConnection from, Envelope envelope) {
+  private void handleResponse(LinkConnection from, Envelope envelope) {
     long now = context.clock().nanoTime();
     if (envelope.hasRoute() && !up) {
-      greet(from, envelope.getRoute(), now);
+      completeHandshake(from, envelope.getRoute(), now);
     }
     if (envelope.hasProbe()) {
-      long roundTrip = from.answered(envelope.getProbe(), now);
+      long roundTrip = from.onEcho(envelope.getProbe(), now);
       if (purpose == Purpose.CONTROL) {
         if (meter.isLate(roundTrip)) {
-          from.inspectLateEcho(meter, now);
+          from.reportTcpInfoAfterLateEcho(meter, now);
         }
-        meter.answered(now, roundTrip, envelope.getProbe().getSettling());
+        meter.recordEcho(now, roundTrip, envelope.getProbe().getSettling());
       }
     }
   }
 
   void onDamage(LinkConnection from) {
-    meter.damaged(context.clock().nanoTime());
+    meter.recordChecksumFailure(context.clock().nanoTime());
     onEnd(from, Checksums.DAMAGED);
   }
 
   void onEnd(LinkConnection from, Status status) {
-    onLoop(() -> {
+    runOnLoop(() -> {
       if (from == successor) {
-        report(from.address(), status);
-        var _ = loop.schedule(this::dialSuccessor, backoff.failed(), TimeUnit.NANOSECONDS);
+        logFailure(from.address(), status);
+        var _ = loop.schedule(this::dialSuccessor, backoff.nextDelayNanos(), TimeUnit.NANOSECONDS);
       } else if (dialBack.owns(from)) {
         dialBack.abandon();
       } else if (upgrade.owns(from)) {
         upgrade.failed(status);
       } else {
-        broken(from, status);
+        onBroken(from, status);
       }
     });
   }
@@ -377,9 +382,9 @@ final class Link {
     return route.getFromId() == peer && route.getClusterId() == context.self().clusterId();
   }
 
-  private void greet(LinkConnection from, Route route, long now) {
+  private void completeHandshake(LinkConnection from, Route route, long now) {
     if (!isPeer(route)) {
-      broken(
+      onBroken(
           from,
           Refusal.of(
               "member %s of cluster %s responds at its address"
@@ -389,46 +394,46 @@ final class Link {
     }
     Optional<Status> conflict = context.self().levelConflict(route);
     if (conflict.isPresent()) {
-      broken(from, conflict.get());
+      onBroken(from, conflict.get());
       return;
     }
-    context.handler().onRemembered(peer, route.getCallerProgress());
+    context.handler().onOwnProgressReported(peer, route.getCallerProgress());
     if (bootId != 0 && bootId != route.getBootId()) {
       listener.onGone();
     }
     bootId = route.getBootId();
-    from.greeted(route, now);
+    from.onHandshake(route, now);
     dialBack.stop();
     pinnedTo = from.pinnedTo();
-    backoff.succeeded();
-    waiting.clear();
+    backoff.reset();
+    queue.clear();
     wasUp = true;
     up = true;
     if (purpose == Purpose.CONTROL) {
-      meter.up(now, bootId);
+      meter.markUp(now, bootId);
       from.hiddenAddress()
           .map(own -> Envelope.newBuilder().setCallerAddress(ByteString.copyFrom(own.getAddress())))
           .ifPresent(address -> send(from, address, false));
     }
-    Map<String, Object> facts = new HashMap<>(Map.of("stream", purpose));
-    from.pinnedTo().ifPresent(caller -> facts.put("address", caller.getHostAddress()));
-    context.log().info("connected to a member", peer, facts);
+    Map<String, Object> fields = new HashMap<>(Map.of("stream", purpose));
+    from.pinnedTo().ifPresent(caller -> fields.put("address", caller.getHostAddress()));
+    context.log().info("connected to a member", peer, fields);
     listener.onUp();
   }
 
-  private void broken(@Nullable LinkConnection which, Status status) {
-    if (which == null || connection != which) {
+  private void onBroken(@Nullable LinkConnection failed, Status status) {
+    if (failed == null || connection != failed) {
       return;
     }
     connection = successor;
     successor = null;
-    which.close();
+    failed.close();
 
     boolean first = wasUp;
     wasUp = false;
-    goDown();
-    boolean refused = Dialer.refused(status.asException());
-    meter.reception().refusing(refused);
+    markDown();
+    boolean refused = Dialer.isConnectionRefused(status.asException());
+    meter.reception().setRefusing(refused);
     if (!first && refused && bootId != 0) {
       bootId = 0;
       listener.onGone();
@@ -436,47 +441,47 @@ final class Link {
     if (Refusal.isRemoved(status)) {
       listener.onRemoved();
     }
-    report(which.address(), status);
+    logFailure(failed.address(), status);
     if (!closed) {
-      long pause = first ? 0 : backoff.failed();
+      long pause = first ? 0 : backoff.nextDelayNanos();
       var _ = loop.schedule(this::dial, pause, TimeUnit.NANOSECONDS);
     }
   }
 
-  private void goDown() {
+  private void markDown() {
     upgrade.abandon();
     if (up) {
       up = false;
       pinnedTo = Optional.empty();
-      int lost = waiting.clear();
+      int lost = queue.clear();
       if (lost > 0) {
         meter.sendFailed(lost);
       }
       if (purpose == Purpose.CONTROL) {
-        meter.down();
+        meter.markDown();
       }
       listener.onDown();
     }
   }
 
-  private void report(URI address, Status status) {
-    Map<String, Object> facts = new HashMap<>();
-    facts.put("address", address);
-    facts.put("stream", purpose);
-    facts.put("reason", String.valueOf(status.getDescription()));
+  private void logFailure(URI address, Status status) {
+    Map<String, Object> fields = new HashMap<>();
+    fields.put("address", address);
+    fields.put("stream", purpose);
+    fields.put("reason", String.valueOf(status.getDescription()));
     if (Refusal.isRefusal(status)) {
-      facts.put("remedy", "check --initial-cluster and the peer URLs of the members");
-      context.log().warn("cannot communicate with a member", peer, facts);
+      fields.put("remedy", "check --initial-cluster and the peer URLs of the members");
+      context.log().warn("cannot communicate with a member", peer, fields);
     } else {
-      context.log().info("no connection to a member", peer, facts);
+      context.log().info("no connection to a member", peer, fields);
     }
   }
 
-  private void onLoop(Runnable what) {
+  private void runOnLoop(Runnable task) {
     if (loop.inEventLoop()) {
-      what.run();
+      task.run();
     } else {
-      loop.execute(what);
+      loop.execute(task);
     }
   }
 }

@@ -39,12 +39,12 @@ final class LinkConnection implements OutgoingStream.Listener {
   private long lastSentNanos;
   private long lastProbeNanos;
   private long lastHeardNanos;
-  private boolean heard;
+  private boolean handshakeDone;
 
   /// The latest round-trip time.
   private long roundTripNanos;
 
-  private TcpInfo inspected = TcpInfo.NONE;
+  private TcpInfo lastTcpInfo = TcpInfo.NONE;
 
   /// Whether the connection ends at the other member, and not at a proxy.
   private boolean direct;
@@ -102,13 +102,13 @@ final class LinkConnection implements OutgoingStream.Listener {
   /// Creates a plain-frame connection to the same socket address, if this connection can be
   /// upgraded. One through a proxy cannot, because the proxy may understand only HTTP/2.
   Optional<LinkConnection> withFrames() {
-    Channel dialled = stream.socket();
+    Channel socket = stream.socket();
     boolean allowed =
         stream instanceof GrpcStream
             && direct
             && !context.handler().featureLevel().isBelow(FeatureLevel.TWO)
             && context.dialer().canConnect(address);
-    return allowed && dialled != null && dialled.remoteAddress() instanceof InetSocketAddress remote
+    return allowed && socket != null && socket.remoteAddress() instanceof InetSocketAddress remote
         ? Optional.of(
             new LinkConnection(
                 link,
@@ -148,9 +148,9 @@ final class LinkConnection implements OutgoingStream.Listener {
   }
 
   /// Records an echo and returns its round-trip time.
-  long answered(Probe echo, long nowNanos) {
+  long onEcho(Probe echo, long nowNanos) {
     lastHeardNanos = nowNanos;
-    losses.echoed(echo.getEchoNanos());
+    losses.recordEcho(echo.getEchoNanos());
     while (!unanswered.isEmpty() && unanswered.element() - echo.getEchoNanos() <= 0) {
       unanswered.remove();
     }
@@ -161,62 +161,62 @@ final class LinkConnection implements OutgoingStream.Listener {
 
   /// Reports this connection's TCP_INFO to the meter. Retransmissions during a partition do not
   /// count as packet loss, because no timeout could compensate for them.
-  void inspect(LinkMeter meter, long nowNanos) {
-    TcpInfo before = inspected;
-    inspected = TcpInfo.of(stream.socket()).orElse(before);
-    if (before.backsOff() || inspected.backsOff()) {
-      losses.skip(inspected);
+  void reportTcpInfo(LinkMeter meter, long nowNanos) {
+    TcpInfo before = lastTcpInfo;
+    lastTcpInfo = TcpInfo.of(stream.socket()).orElse(before);
+    if (before.backsOff() || lastTcpInfo.backsOff()) {
+      losses.skip(lastTcpInfo);
       return;
     }
-    meter.retransmitted(nowNanos, losses.confirm(inspected, nowNanos));
-    meter.inspected(nowNanos, inspected, direct);
+    meter.recordRetransmissions(nowNanos, losses.confirm(lastTcpInfo, nowNanos));
+    meter.recordTcpInfo(nowNanos, lastTcpInfo, direct);
   }
 
   /// Reports the kernel's round trip at once, before further acknowledgements smooth away the delay of a late echo.
-  void inspectLateEcho(LinkMeter meter, long nowNanos) {
-    TcpInfo.of(stream.socket()).ifPresent(info -> meter.inspected(nowNanos, info, direct));
+  void reportTcpInfoAfterLateEcho(LinkMeter meter, long nowNanos) {
+    TcpInfo.of(stream.socket()).ifPresent(info -> meter.recordTcpInfo(nowNanos, info, direct));
   }
 
   /// Whether the next message should carry a probe.
-  boolean carriesProbe(long nowNanos) {
+  boolean shouldAttachProbe(long nowNanos) {
     return purpose == Purpose.CONTROL
         ? nowNanos - lastProbeNanos >= PROBE_SPACING_NANOS
-        : wantsProbe(nowNanos);
+        : isProbeDue(nowNanos);
   }
 
   /// Whether a probe is due, because no message has carried one lately.
-  boolean wantsProbe(long nowNanos) {
+  boolean isProbeDue(long nowNanos) {
     boolean due = nowNanos - lastProbeNanos >= context.settings().probeInterval().toNanos() / 2;
     return due && (purpose == Purpose.CONTROL || unanswered.isEmpty());
   }
 
   /// Records the peer's handshake response.
-  void greeted(Route route, long nowNanos) {
-    Channel dialled = stream.socket();
+  void onHandshake(Route route, long nowNanos) {
+    Channel socket = stream.socket();
     direct =
-        dialled != null
-            && dialled.localAddress() instanceof InetSocketAddress own
+        socket != null
+            && socket.localAddress() instanceof InetSocketAddress own
             && own.getPort() == route.getCallerPort();
-    heard = true;
+    handshakeDone = true;
     roundTripNanos = nowNanos - dialledAtNanos;
     lastHeardNanos = nowNanos;
   }
 
   /// This end's IP address, if a proxy hides it from the other side.
   Optional<InetAddress> hiddenAddress() {
-    Channel dialled = stream.socket();
-    return !direct && dialled != null && dialled.localAddress() instanceof InetSocketAddress own
+    Channel socket = stream.socket();
+    return !direct && socket != null && socket.localAddress() instanceof InetSocketAddress own
         ? Optional.of(own.getAddress())
         : Optional.empty();
   }
 
   /// How long this connection has waited for the peer: for the handshake, an echo, or send buffer
   /// space. The time allowed for the handshake and the normal round-trip time are excluded.
-  long silentNanos(long nowNanos, boolean nothingWaits) {
-    if (!heard) {
-      Channel dialled = stream.socket();
+  long silentNanos(long nowNanos, boolean queueEmpty) {
+    if (!handshakeDone) {
+      Channel socket = stream.socket();
       Duration allowed =
-          dialled != null && dialled.isActive()
+          socket != null && socket.isActive()
               ? Deadlines.FIRST_RESPONSE
               : context.settings().deadlines().connect();
       return nowNanos - dialledAtNanos - allowed.toNanos();
@@ -224,7 +224,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     if (!unanswered.isEmpty()) {
       return nowNanos - Math.max(lastHeardNanos, unanswered.element()) - roundTripNanos;
     }
-    return nothingWaits || isReady() ? 0 : nowNanos - Math.max(lastHeardNanos, lastSentNanos);
+    return queueEmpty || isReady() ? 0 : nowNanos - Math.max(lastHeardNanos, lastSentNanos);
   }
 
   /// Closes the connection after the peer has received everything that was sent.

@@ -17,7 +17,7 @@ public final class LinkMeter {
 
   private final long peer;
   private final Clock clock;
-  private final LinkObserver witness;
+  private final LinkObserver observer;
   private final Duration warmUp;
   private final RoundTrips roundTrips;
   private final Reception reception = new Reception();
@@ -32,11 +32,11 @@ public final class LinkMeter {
   private final PeakLog damaged = new PeakLog(Duration.ZERO, Duration.ofHours(1));
 
   /// @param warmUp see [PeerSettings]
-  public LinkMeter(long peer, Clock clock, LinkObserver witness, Duration warmUp) {
+  public LinkMeter(long peer, Clock clock, LinkObserver observer, Duration warmUp) {
     this.peer = peer;
     this.warmUp = warmUp;
     this.clock = clock;
-    this.witness = witness;
+    this.observer = observer;
     this.roundTrips = new RoundTrips(clock);
   }
 
@@ -45,47 +45,47 @@ public final class LinkMeter {
   }
 
   /// @param boot the boot ID of the process that responded
-  public void up(long nowNanos, long boot) {
+  public void markUp(long nowNanos, long boot) {
     if (boot != bootId) {
-      roundTrips.coldUntil(nowNanos + warmUp.toNanos());
+      roundTrips.setWarmUpEnd(nowNanos + warmUp.toNanos());
     }
     bootId = boot;
-    reception.refusing(false);
+    reception.setRefusing(false);
     connections.incrementAndGet();
     upSinceNanos = OptionalLong.of(nowNanos);
   }
 
-  public void down() {
+  public void markDown() {
     upSinceNanos = OptionalLong.empty();
-    witness.disconnected(peer);
+    observer.disconnected(peer);
   }
 
-  void sent(int bytes) {
-    witness.sent(peer, bytes);
+  void recordSent(int bytes) {
+    observer.sent(peer, bytes);
   }
 
   /// Counts messages dropped because the link was down, was full, or broke while they were queued.
   void sendFailed(int messages) {
-    witness.dropped(peer, messages);
+    observer.dropped(peer, messages);
   }
 
   /// Records segments that TCP has retransmitted since the previous call.
-  public void retransmitted(long nowNanos, long segments) {
-    roundTrips.lost(nowNanos, segments);
+  public void recordRetransmissions(long nowNanos, long segments) {
+    roundTrips.recordLosses(nowNanos, segments);
   }
 
   /// Records the kernel's figures.
   ///
   /// @param direct whether the connection ends at the other member, and not at a proxy
-  public void inspected(long nowNanos, TcpInfo kernel, boolean direct) {
-    roundTrips.inspected(nowNanos, kernel, direct);
+  public void recordTcpInfo(long nowNanos, TcpInfo kernel, boolean direct) {
+    roundTrips.recordTcpInfo(nowNanos, kernel, direct);
     tcpRoundTripMicros = kernel.roundTripMicros();
     tcpRtoMicros = kernel.rtoMicros();
   }
 
   /// Sets whether this member is starting or catching up.
-  public void settling(boolean now) {
-    settling = now;
+  public void setSettling(boolean value) {
+    settling = value;
   }
 
   boolean isSettling() {
@@ -100,36 +100,36 @@ public final class LinkMeter {
   /// Records a probe received on a connection that the peer opened.
   ///
   /// @param peerSettling whether the peer reports that it is starting or catching up
-  void heard(long nowNanos, boolean peerSettling) {
+  void recordProbe(long nowNanos, boolean peerSettling) {
     this.peerSettling = peerSettling;
     heardNanos = OptionalLong.of(nowNanos);
   }
 
   /// Records a message with a wrong checksum.
-  void damaged(long nowNanos) {
+  void recordChecksumFailure(long nowNanos) {
     damaged.record(nowNanos, 1);
-    witness.unreadable(peer);
+    observer.unreadable(peer);
   }
 
   /// @param peerSettling whether the other member says that it is starting or catching up
-  public void answered(long nowNanos, long roundTripNanos, boolean peerSettling) {
+  public void recordEcho(long nowNanos, long roundTripNanos, boolean peerSettling) {
     this.peerSettling = peerSettling;
-    witness.roundTrip(peer, roundTripNanos);
-    roundTrips.answered(nowNanos, roundTripNanos, settling || peerSettling);
+    observer.roundTrip(peer, roundTripNanos);
+    roundTrips.recordEcho(nowNanos, roundTripNanos, settling || peerSettling);
   }
 
   public LinkFigures figures() {
     long now = clock.nanoTime();
-    Figures tails = roundTrips.figures();
+    Figures percentiles = roundTrips.percentiles();
     return new LinkFigures(
         upSinceNanos,
         bootId,
-        tails.samples(),
+        percentiles.samples(),
         roundTrips.meanNanos(),
         roundTrips.variationNanos(),
-        tails.p50Nanos(),
-        tails.p99Nanos(),
-        tails.p999Nanos(),
+        percentiles.p50Nanos(),
+        percentiles.p99Nanos(),
+        percentiles.p999Nanos(),
         Math.max(0, connections.get() - 1),
         roundTrips
             .telemetry(now)

@@ -22,7 +22,7 @@ final class LossCounter {
   }
 
   /// Records the echo of the probe that was sent at that time.
-  void echoed(long sentNanos) {
+  void recordEcho(long sentNanos) {
     echoedNanos = sentNanos;
   }
 

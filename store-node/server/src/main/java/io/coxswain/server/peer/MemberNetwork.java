@@ -35,17 +35,17 @@ public interface MemberNetwork extends Network<Message>, HealthLinks, AutoClosea
 
   /// Asks the process at `address` what it has recorded about a member. This needs no link, so it
   /// works before the member list is known.
-  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration patience);
+  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration timeout);
 
   /// Runs `done` once, on any thread, after all messages that reached this host before the call
   /// have been delivered to the [PeerHandler].
   void afterReads(Runnable done);
 
   /// The measurements of each link, by member ID.
-  Map<Long, LinkFigures> figures();
+  Map<Long, LinkFigures> linkStats();
 
   /// Tells the meters at both ends of each link whether this member is starting or catching up.
-  void settling(boolean settling);
+  void setSettling(boolean settling);
 
   /// Ends all connections.
   @Override

@@ -21,12 +21,12 @@ final class OpenChannels {
     return channel;
   }
 
-  /// Shuts down all channels, including any added later, and waits up to `patience` for each.
-  void terminate(Duration patience) throws InterruptedException {
+  /// Shuts down all channels, including any added later, and waits up to `timeout` for each.
+  void terminate(Duration timeout) throws InterruptedException {
     terminating = true;
     open.forEach(ManagedChannel::shutdownNow);
     for (ManagedChannel channel : open) {
-      var _ = channel.awaitTermination(patience.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = channel.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 }

@@ -46,7 +46,7 @@ public interface PeerHandler {
 
   /// Receives, from a peer's handshake, the highest applied index that the peer has seen from this
   /// member. It may block only to terminate the process.
-  void onRemembered(long peer, AppliedProgress progress);
+  void onOwnProgressReported(long peer, AppliedProgress progress);
 
   /// The feature level in force at this member.
   FeatureLevel featureLevel();
@@ -56,5 +56,5 @@ public interface PeerHandler {
 
   /// Whether the member is unknown here although only this member can have added it. If so, this
   /// member has lost its data and exits.
-  boolean hasForgotten(long memberId);
+  boolean revealsDataLoss(long memberId);
 }

@@ -29,22 +29,22 @@ public final class PeerMetrics implements LinkObserver {
 
   @Override
   public void sent(long peer, int bytes) {
-    of(peer).sent.add(bytes);
+    metricsOf(peer).sent.add(bytes);
   }
 
   @Override
   public void received(long peer, int bytes) {
-    of(peer).received.add(bytes);
+    metricsOf(peer).received.add(bytes);
   }
 
   @Override
   public void dropped(long peer, int messages) {
-    metrics.count(Metric.PEER_SENT_FAILURES, MemberId.format(peer)).add(messages);
+    metrics.counter(Metric.PEER_SENT_FAILURES, MemberId.format(peer)).add(messages);
   }
 
   @Override
   public void roundTrip(long peer, long nanos) {
-    of(peer).roundTrip.accept(nanos / NANOS_PER_SECOND);
+    metricsOf(peer).roundTrip.accept(nanos / NANOS_PER_SECOND);
   }
 
   @Override
@@ -54,7 +54,7 @@ public final class PeerMetrics implements LinkObserver {
 
   @Override
   public void unreadable(long peer) {
-    metrics.count(Metric.PEER_RECEIVED_FAILURES, MemberId.format(peer)).increment();
+    metrics.counter(Metric.PEER_RECEIVED_FAILURES, MemberId.format(peer)).increment();
   }
 
   @Override
@@ -71,16 +71,16 @@ public final class PeerMetrics implements LinkObserver {
                 peer -> peer.getValue().doubleValue()));
   }
 
-  private Peer of(long peer) {
+  private Peer metricsOf(long peer) {
     Peer known = peers.get(peer);
-    return known != null ? known : peers.computeIfAbsent(peer, this::open);
+    return known != null ? known : peers.computeIfAbsent(peer, this::createMetrics);
   }
 
-  private Peer open(long peer) {
+  private Peer createMetrics(long peer) {
     String name = MemberId.format(peer);
     return new Peer(
-        metrics.count(Metric.PEER_SENT_BYTES, name),
-        metrics.count(Metric.PEER_RECEIVED_BYTES, name),
-        metrics.observe(Metric.PEER_ROUND_TRIP, name));
+        metrics.counter(Metric.PEER_SENT_BYTES, name),
+        metrics.counter(Metric.PEER_RECEIVED_BYTES, name),
+        metrics.histogram(Metric.PEER_ROUND_TRIP, name));
   }
 }

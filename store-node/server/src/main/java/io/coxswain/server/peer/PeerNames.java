@@ -90,10 +90,10 @@ final class PeerNames extends NameResolverProvider {
     @Override
     public void start(Listener2 listener) {
       blocking.execute(() ->
-          listener.onResult(ResolutionResult.newBuilder().setAddressesOrError(find()).build()));
+          listener.onResult(ResolutionResult.newBuilder().setAddressesOrError(resolve()).build()));
     }
 
-    private StatusOr<List<EquivalentAddressGroup>> find() {
+    private StatusOr<List<EquivalentAddressGroup>> resolve() {
       int colon = authority.lastIndexOf(':');
       String host = authority.substring(0, colon);
       int port = Integer.parseInt(authority.substring(colon + 1));

@@ -63,12 +63,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public StreamObserver<Envelope> control(StreamObserver<Envelope> replies) {
-    return incoming(Purpose.CONTROL, replies);
+    return newIncomingStream(Purpose.CONTROL, replies);
   }
 
   @Override
   public StreamObserver<Envelope> append(StreamObserver<Envelope> replies) {
-    return incoming(Purpose.APPEND, replies);
+    return newIncomingStream(Purpose.APPEND, replies);
   }
 
   @Override
@@ -82,7 +82,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     check(request.getRoute())
         .ifPresentOrElse(
             refusal -> reply.onError(refusal.asException()),
-            () -> answer(snapshots.retainedAfter(request.getAfter()), reply));
+            () -> respond(snapshots.retainedAfter(request.getAfter()), reply));
   }
 
   @Override
@@ -92,8 +92,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     if (refusal.isPresent()) {
       reply.onError(refusal.get().asException());
     } else {
-      answer(
-          handler.onForward(request).thenApply(found -> Checksums.sealed(found.toBuilder())),
+      respond(
+          handler.onForward(request).thenApply(found -> Checksums.withChecksum(found.toBuilder())),
           reply);
     }
   }
@@ -102,9 +102,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   public void recall(RecallRequest request, StreamObserver<RecallReply> reply) {
     // A member that joins does not know the cluster's id yet.
     if (request.getClusterId() == 0 || request.getClusterId() == self.clusterId()) {
-      answer(handler.onRecall(request), reply);
+      respond(handler.onRecall(request), reply);
     } else {
-      reply.onError(foreign(request.getClusterId()).asException());
+      reply.onError(clusterIdMismatch(request.getClusterId()).asException());
     }
   }
 
@@ -125,7 +125,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   Optional<Status> check(Route route) {
     Optional<Status> refusal;
     if (route.getClusterId() != self.clusterId()) {
-      refusal = Optional.of(foreign(route.getClusterId()));
+      refusal = Optional.of(clusterIdMismatch(route.getClusterId()));
     } else if (route.getToId() != self.memberId()) {
       refusal =
           Optional.of(
@@ -133,7 +133,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
                   "member %s was called, this is member %s"
                       .formatted(format(route.getToId()), format(self.memberId()))));
     } else {
-      refusal = refusalOfSender(route);
+      refusal = checkSender(route);
     }
     refusal.ifPresent(status ->
         log.warn(
@@ -145,12 +145,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Returns a rejection if the sender must not take part in this cluster. This may be the only way
   /// in which a removed member learns of its removal.
-  Optional<Status> refusalOfSender(Route route) {
+  Optional<Status> checkSender(Route route) {
     if (handler.isRemoved(route.getFromId())) {
       return Optional.of(Refusal.removed(route.getFromId()));
     }
-    if (handler.hasForgotten(route.getFromId())) {
-      return Optional.of(Refusal.forgotten(route.getFromId()));
+    if (handler.revealsDataLoss(route.getFromId())) {
+      return Optional.of(Refusal.dataLost(route.getFromId()));
     }
     return self.levelConflict(route);
   }
@@ -172,11 +172,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return callers;
   }
 
-  void greeted(Route caller) {
+  void onHandshake(Route caller) {
     onCaller.accept(caller);
   }
 
-  private Status foreign(long clusterId) {
+  private Status clusterIdMismatch(long clusterId) {
     return Refusal.of(
         "cluster ID mismatch: the caller belongs to cluster %s, the called member to cluster %s"
             .formatted(format(clusterId), format(self.clusterId())));
@@ -186,14 +186,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return MemberId.format(id);
   }
 
-  private IncomingStream incoming(Purpose purpose, StreamObserver<Envelope> replies) {
+  private IncomingStream newIncomingStream(Purpose purpose, StreamObserver<Envelope> replies) {
     var call = (ServerCallStreamObserver<Envelope>) replies;
-    IncomingStream stream = incoming(purpose, CallerSocket.current(), new GrpcReplies(call));
+    IncomingStream stream =
+        newIncomingStream(purpose, CallerSocket.current(), new GrpcReplies(call));
     call.setOnCancelHandler(stream::end);
     return stream;
   }
 
-  IncomingStream incoming(
+  IncomingStream newIncomingStream(
       Purpose purpose, CallerSocket.Origin origin, IncomingStream.Replies replies) {
     return new IncomingStream(purpose, origin, this, self, handler, world, replies, log);
   }
@@ -220,9 +221,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
   }
 
-  private static <T> void answer(CompletableFuture<T> future, StreamObserver<T> reply) {
+  private static <T> void respond(CompletableFuture<T> future, StreamObserver<T> reply) {
     var _ =
-        future.whenComplete((answer, failure) -> {
+        future.whenComplete((response, failure) -> {
           if (failure != null) {
             reply.onError(
                 Status.INTERNAL
@@ -230,7 +231,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
                     .withCause(failure)
                     .asException());
           } else {
-            reply.onNext(answer);
+            reply.onNext(response);
             reply.onCompleted();
           }
         });

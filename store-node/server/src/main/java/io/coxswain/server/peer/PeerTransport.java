@@ -62,7 +62,7 @@ public final class PeerTransport implements MemberNetwork {
   private final AddressBook addresses;
   private final PeerLoops loops = new PeerLoops();
   private final LinkContext context;
-  private final UnaryCalls questions;
+  private final UnaryCalls unaryCalls;
   private final PeerService service;
   private final Mailbox<SnapshotSender.Event> snapshotSender;
   private final Map<Long, Peer> peers = new ConcurrentHashMap<>();
@@ -72,7 +72,7 @@ public final class PeerTransport implements MemberNetwork {
   /// The transport's dependencies.
   ///
   /// @param staging the directory on `disk` for incoming snapshots; emptied at startup
-  /// @param witness observes the links' traffic
+  /// @param observer observes the links' traffic
   /// @param tls for members with https URLs; empty if this member has no certificate
   public record World(
       Clock clock,
@@ -80,7 +80,7 @@ public final class PeerTransport implements MemberNetwork {
       Disk disk,
       String staging,
       Lanes lanes,
-      LinkObserver witness,
+      LinkObserver observer,
       Optional<TlsContexts> tls) {}
 
   private record Peer(List<URI> addresses, Link control, Link append, LinkMeter meter) {}
@@ -107,10 +107,12 @@ public final class PeerTransport implements MemberNetwork {
             world.clock,
             world.randomness,
             log);
-    this.questions = new UnaryCalls(self, dialer, loops, this::pinnedTo);
+    this.unaryCalls = new UnaryCalls(self, dialer, loops, this::pinnedTo);
     this.snapshotSender =
         world.lanes.open(
-            "snapshot-out", SNAPSHOT_BOUNDS, own -> new SnapshotSender(own, world, self, settings));
+            "snapshot-out",
+            SNAPSHOT_BOUNDS,
+            mailbox -> new SnapshotSender(mailbox, world, self, settings));
     this.service =
         new PeerService(
             self,
@@ -118,40 +120,40 @@ public final class PeerTransport implements MemberNetwork {
             openReceiver(),
             world,
             context.callers(),
-            this::called,
+            this::onPeerConnected,
             id -> Optional.ofNullable(peers.get(id)).map(Peer::meter),
             log);
   }
 
   private SnapshotReceiver openReceiver() {
-    SnapshotReceiver[] made = new SnapshotReceiver[1];
+    SnapshotReceiver[] receiver = new SnapshotReceiver[1];
     world.lanes.<SnapshotReceiver.Event>open(
         "snapshot-in",
         SNAPSHOT_BOUNDS,
-        own -> {
+        mailbox -> {
           try {
-            made[0] = new SnapshotReceiver(own, world, handler);
+            receiver[0] = new SnapshotReceiver(mailbox, world, handler);
           } catch (IOException failure) {
             throw new UncheckedIOException(failure);
           }
-          return made[0];
+          return receiver[0];
         });
-    return made[0];
+    return receiver[0];
   }
 
   /// Listens for peer connections. Returns the bound address, which has the real port if port 0 was
   /// requested.
   ///
-  /// @param more services to serve in addition to the peer service
+  /// @param extraServices services to serve in addition to the peer service
   public SocketAddress listen(
-      SocketAddress address, PortSecurity security, List<ServerServiceDefinition> more)
+      SocketAddress address, PortSecurity security, List<ServerServiceDefinition> extraServices)
       throws IOException {
     Server server =
         NettyServerBuilder.forAddress(
                 address,
                 GrpcConnection.negotiatedBy(grpc ->
-                    security.before(new FrameDetector(grpc, context, service, readBarrier))))
-            .channelType(Sockets.listening(address))
+                    security.firstHandler(new FrameDetector(grpc, context, service, readBarrier))))
+            .channelType(Sockets.serverChannelType(address))
             .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
             .bossEventLoopGroup(loops.bulk())
             .workerEventLoopGroup(loops.accepted())
@@ -163,7 +165,7 @@ public final class PeerTransport implements MemberNetwork {
             .addService(
                 MalformedMessages.refusedBy(
                     ServerInterceptors.intercept(service.definition(), new CallerSocket())))
-            .addServices(more.stream().map(MalformedMessages::refusedBy).toList())
+            .addServices(extraServices.stream().map(MalformedMessages::refusedBy).toList())
             .build()
             .start();
     servers.add(server);
@@ -173,23 +175,23 @@ public final class PeerTransport implements MemberNetwork {
   @Override
   public void update(long membershipIndex, Map<Long, List<URI>> members) {
     addresses.update(membershipIndex, members);
-    dialAll();
+    syncLinks();
   }
 
-  private void called(Route route) {
-    if (addresses.called(route)) {
+  private void onPeerConnected(Route route) {
+    if (addresses.learnFrom(route)) {
       context
           .log()
           .info(
               "connecting to a member at peer URLs that are not yet in the local member list",
               route.getFromId(),
               Map.of("peer-urls", route.getPeerUrlsList()));
-      dialAll();
+      syncLinks();
     }
     Peer peer = peers.get(route.getFromId());
     if (peer != null) {
-      peer.control.called();
-      peer.append.called();
+      peer.control.onPeerConnected();
+      peer.append.onPeerConnected();
     }
   }
 
@@ -198,7 +200,7 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   /// Opens, updates and closes links to match the address book.
-  private synchronized void dialAll() {
+  private synchronized void syncLinks() {
     Map<Long, List<URI>> members = addresses.others();
     peers
         .entrySet()
@@ -212,19 +214,19 @@ public final class PeerTransport implements MemberNetwork {
         });
     members.forEach((id, urls) -> {
       Peer before = peers.get(id);
-      Peer peer = before == null ? open(id, urls) : before;
+      Peer peer = before == null ? createPeer(id, urls) : before;
       if (before == null || !before.addresses.equals(urls)) {
         peers.put(id, new Peer(List.copyOf(urls), peer.control, peer.append, peer.meter));
         peer.control.connect(urls);
         peer.append.connect(urls);
       }
     });
-    questions.update(members);
+    unaryCalls.update(members);
     service.progress().retain(members.keySet());
   }
 
-  private Peer open(long id, List<URI> urls) {
-    LinkMeter meter = new LinkMeter(id, world.clock, world.witness, settings.warmUp());
+  private Peer createPeer(long id, List<URI> urls) {
+    LinkMeter meter = new LinkMeter(id, world.clock, world.observer, settings.warmUp());
     Link control =
         new Link(
             id,
@@ -234,12 +236,12 @@ public final class PeerTransport implements MemberNetwork {
             new Link.LinkListener() {
               @Override
               public void onUp() {
-                questions.redial(id);
+                unaryCalls.redial(id);
               }
 
               @Override
               public void onDown() {
-                questions.redial(id);
+                unaryCalls.redial(id);
               }
 
               @Override
@@ -323,18 +325,18 @@ public final class PeerTransport implements MemberNetwork {
 
   @Override
   public CompletableFuture<ForwardReply> forward(
-      long to, ForwardRequest request, Duration patience) {
-    return questions.forward(to, request, patience);
+      long to, ForwardRequest request, Duration timeout) {
+    return unaryCalls.forward(to, request, timeout);
   }
 
   @Override
   public CompletableFuture<RecallReply> recall(
-      URI address, RecallRequest request, Duration patience) {
-    return questions.recall(address, request, patience);
+      URI address, RecallRequest request, Duration timeout) {
+    return unaryCalls.recall(address, request, timeout);
   }
 
   @Override
-  public Map<Long, LinkFigures> figures() {
+  public Map<Long, LinkFigures> linkStats() {
     Map<Long, LinkFigures> figures = new ConcurrentHashMap<>();
     peers.forEach((id, peer) -> figures.put(id, peer.meter.figures()));
     return Map.copyOf(figures);
@@ -343,8 +345,8 @@ public final class PeerTransport implements MemberNetwork {
   @Override
   public void broadcast(HealthReport report) {
     for (Peer peer : peers.values()) {
-      peer.control.signal(Envelope.newBuilder().setHealth(report));
-      peer.append.signal(Envelope.newBuilder());
+      peer.control.sendEnvelope(Envelope.newBuilder().setHealth(report));
+      peer.append.sendEnvelope(Envelope.newBuilder());
     }
   }
 
@@ -356,21 +358,21 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public void settling(boolean settling) {
-    peers.values().forEach(peer -> peer.meter.settling(settling));
+  public void setSettling(boolean settling) {
+    peers.values().forEach(peer -> peer.meter.setSettling(settling));
   }
 
   /// As [#close()], for a process that keeps running. gRPC holds a channel or server in a static table until it has terminated, which it cannot
   /// do once its event loop has stopped.
   public void terminate() throws InterruptedException {
     try {
-      Duration patience = settings.deadlines().connect();
+      Duration timeout = settings.deadlines().connect();
       servers.forEach(Server::shutdownNow);
       addresses.close();
-      dialAll();
-      context.dialer().channels().terminate(patience);
+      syncLinks();
+      context.dialer().channels().terminate(timeout);
       for (Server server : servers) {
-        var _ = server.awaitTermination(patience.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = server.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
       }
     } finally {
       close();
@@ -382,8 +384,8 @@ public final class PeerTransport implements MemberNetwork {
   public void close() {
     servers.forEach(Server::shutdownNow);
     addresses.close();
-    dialAll();
-    questions.close();
+    syncLinks();
+    unaryCalls.close();
     loops.close();
   }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ProgressMemory {
   private final Map<Long, AppliedProgress> highest = new ConcurrentHashMap<>();
 
-  public void heard(long member, long bootId, long appliedIndex) {
+  public void recordApplied(long member, long bootId, long appliedIndex) {
     if (appliedIndex > of(member).getIndex()) {
       highest.merge(
           member,

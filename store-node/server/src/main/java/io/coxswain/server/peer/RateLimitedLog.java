@@ -14,31 +14,31 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// Logs a line about a peer at most once per interval, because dials are repeated all the time. Thread-safe.
 final class RateLimitedLog {
   private static final Logger LOG = LoggerFactory.getLogger(PeerTransport.class);
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
   private static final int REMEMBERED_MAX = 256;
 
   private final RecentKeys logged;
 
   RateLimitedLog(Clock clock) {
-    this.logged = new RecentKeys(clock, SILENCE, REMEMBERED_MAX);
+    this.logged = new RecentKeys(clock, INTERVAL, REMEMBERED_MAX);
   }
 
   /// @param message a fixed text
-  /// @param facts the structured log fields
-  void warn(String message, long member, Map<String, Object> facts) {
-    say(Level.WARN, message, member, facts);
+  /// @param fields the structured log fields
+  void warn(String message, long member, Map<String, Object> fields) {
+    log(Level.WARN, message, member, fields);
   }
 
-  void info(String message, long member, Map<String, Object> facts) {
-    say(Level.INFO, message, member, facts);
+  void info(String message, long member, Map<String, Object> fields) {
+    log(Level.INFO, message, member, fields);
   }
 
-  private void say(Level level, String message, long member, Map<String, Object> facts) {
-    Map<String, Object> sorted = new TreeMap<>(facts);
+  private void log(Level level, String message, long member, Map<String, Object> fields) {
+    Map<String, Object> sorted = new TreeMap<>(fields);
     if (logged.add(message + member + sorted)) {
       LoggingEventBuilder line = LOG.atLevel(level).addKeyValue("member", MemberId.format(member));
-      for (Map.Entry<String, Object> fact : sorted.entrySet()) {
-        line = line.addKeyValue(fact.getKey(), fact.getValue());
+      for (Map.Entry<String, Object> field : sorted.entrySet()) {
+        line = line.addKeyValue(field.getKey(), field.getValue());
       }
       line.log(message);
     }

@@ -29,7 +29,7 @@ final class RateLimiter {
     return dueAtNanos;
   }
 
-  void took(int bytes, long nowNanos) {
+  void recordSent(int bytes, long nowNanos) {
     if (bytesPerSecond > 0) {
       long lateNanos = Math.min(nowNanos - dueAtNanos, LATE_NANOS_MAX);
       dueAtNanos = nowNanos - lateNanos + bytes * NANOS_PER_SECOND / bytesPerSecond;

@@ -36,13 +36,13 @@ final class ReadBarrier extends ServerTransportFilter {
   void afterReads(Runnable done) {
     List<EventExecutor> all = List.copyOf(loops);
     AtomicInteger left = new AtomicInteger(all.size());
-    Runnable one =
+    Runnable countDown =
         () -> {
           if (left.decrementAndGet() == 0) {
             done.run();
           }
         };
-    all.forEach(loop -> afterReads(loop, one));
+    all.forEach(loop -> afterReads(loop, countDown));
     if (all.isEmpty()) {
       done.run();
     }

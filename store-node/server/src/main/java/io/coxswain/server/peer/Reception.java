@@ -30,20 +30,20 @@ public final class Reception {
       boolean refusing) {}
 
   /// Bytes have arrived. They may be only a part of a message.
-  public void arrived(Purpose purpose) {
+  public void recordArrival(Purpose purpose) {
     (purpose == Purpose.CONTROL ? control : append).setRelease(true);
   }
 
-  public void reported(HealthReport newest) {
+  public void setReport(HealthReport newest) {
     report.set(newest);
   }
 
-  public void applied(long index) {
+  public void setAppliedIndex(long index) {
     appliedIndex = index;
   }
 
-  void refusing(boolean now) {
-    refusing = now;
+  void setRefusing(boolean value) {
+    refusing = value;
   }
 
   public Signs take() {

@@ -17,12 +17,12 @@ final class RedialDelay {
   }
 
   /// Counts a failure and returns the delay in nanoseconds.
-  long failed() {
+  long nextDelayNanos() {
     long half = backoff.after(++failures).toNanos() / 2;
     return half + Long.remainderUnsigned(randomness.nextLong(), half + 1);
   }
 
-  void succeeded() {
+  void reset() {
     failures = 0;
   }
 }

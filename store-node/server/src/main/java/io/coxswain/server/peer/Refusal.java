@@ -18,7 +18,7 @@ final class Refusal {
         "member %s was removed from the cluster".formatted(MemberId.format(memberId)));
   }
 
-  static Status forgotten(long memberId) {
+  static Status dataLost(long memberId) {
     return of(
         "the called member has lost its data, or it would know member %s"
             .formatted(MemberId.format(memberId)));

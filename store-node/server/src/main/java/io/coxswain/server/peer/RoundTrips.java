@@ -56,13 +56,13 @@ final class RoundTrips {
   }
 
   /// Excludes echoes that arrive before this time from the percentiles.
-  synchronized void coldUntil(long nanos) {
+  synchronized void setWarmUpEnd(long nanos) {
     warmAtNanos = nanos;
   }
 
   /// @param settling whether either member is starting or catching up
-  synchronized void answered(long nowNanos, long roundTripNanos, boolean settling) {
-    distance.echoed(nowNanos, roundTripNanos);
+  synchronized void recordEcho(long nowNanos, long roundTripNanos, boolean settling) {
+    distance.recordEcho(nowNanos, roundTripNanos);
     boolean warm = nowNanos - warmAtNanos >= 0;
     if (warm) {
       histogram.record(roundTripNanos);
@@ -109,20 +109,20 @@ final class RoundTrips {
   }
 
   /// @param direct whether the connection ends at the other member
-  synchronized void inspected(long nowNanos, TcpInfo kernel, boolean direct) {
+  synchronized void recordTcpInfo(long nowNanos, TcpInfo kernel, boolean direct) {
     if (direct && kernel.minimumMicros() > 0) {
       long smoothed = kernel.roundTripMicros() * NANOS_PER_MICRO;
-      distance.inspected(nowNanos, kernel.minimumMicros() * NANOS_PER_MICRO, smoothed);
+      distance.recordKernelRtt(nowNanos, kernel.minimumMicros() * NANOS_PER_MICRO, smoothed);
       // One late acknowledgement raises this by five eighths of its delay.
       kernelTailNanos = smoothed + 2 * kernel.variationMicros() * NANOS_PER_MICRO;
     } else {
-      distance.opaque();
+      distance.clearKernelRtt();
       kernelTailNanos = 0;
     }
   }
 
   /// Records retransmitted segments.
-  synchronized void lost(long nowNanos, long count) {
+  synchronized void recordLosses(long nowNanos, long count) {
     if (!settled) {
       return;
     }
@@ -153,7 +153,7 @@ final class RoundTrips {
   }
 
   /// The round-trip percentiles, excluding warm-up periods.
-  Figures figures() {
+  Figures percentiles() {
     return histogram.figures();
   }
 
@@ -172,7 +172,7 @@ final class RoundTrips {
     }
 
     void record(long nowNanos, boolean hit) {
-      fade(nowNanos);
+      rotate(nowNanos);
       all++;
       if (hit) {
         hits++;
@@ -180,12 +180,12 @@ final class RoundTrips {
     }
 
     double share(long nowNanos) {
-      fade(nowNanos);
+      rotate(nowNanos);
       long total = all + previousAll;
       return hits + previousHits < RETRANSMISSIONS_MIN ? 0 : (double) (hits + previousHits) / total;
     }
 
-    private void fade(long nowNanos) {
+    private void rotate(long nowNanos) {
       long age = nowNanos - sinceNanos;
       if (age < windowNanos) {
         return;

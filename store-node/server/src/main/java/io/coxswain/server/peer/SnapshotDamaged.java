@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class SnapshotDamaged extends IOException {
   private static final long serialVersionUID = 1L;
 
-  public SnapshotDamaged(String how) {
-    super(how);
+  public SnapshotDamaged(String reason) {
+    super(reason);
   }
 }

@@ -25,30 +25,30 @@ final class SnapshotMetrics implements SnapshotObserver {
 
   SnapshotMetrics(Metrics metrics) {
     this.metrics = metrics;
-    this.fileSyncs = metrics.observe(SNAPSHOT_FILE_SYNC);
-    this.saves = metrics.observe(SNAPSHOT_SAVE);
-    metrics.computeEach(SNAPSHOTS_SENT_RUNNING, () -> byPeer(sending));
-    metrics.computeEach(SNAPSHOTS_RECEIVED_RUNNING, () -> byPeer(receiving));
+    this.fileSyncs = metrics.histogram(SNAPSHOT_FILE_SYNC);
+    this.saves = metrics.histogram(SNAPSHOT_SAVE);
+    metrics.registerMultiCallback(SNAPSHOTS_SENT_RUNNING, () -> byPeer(sending));
+    metrics.registerMultiCallback(SNAPSHOTS_RECEIVED_RUNNING, () -> byPeer(receiving));
   }
 
   @Override
-  public void began(Way way, long peer) {
-    running(way, peer).incrementAndGet();
+  public void began(Way direction, long peer) {
+    running(direction, peer).incrementAndGet();
   }
 
   @Override
-  public void ended(Way way, long peer, boolean whole, long nanos) {
-    running(way, peer).decrementAndGet();
+  public void ended(Way direction, long peer, boolean succeeded, long nanos) {
+    running(direction, peer).decrementAndGet();
     String name = MemberId.format(peer);
-    boolean sent = way == Way.SENT;
-    if (!whole) {
+    boolean sent = direction == Way.SENT;
+    if (!succeeded) {
       count(sent ? SNAPSHOTS_SENT_FAILED : SNAPSHOTS_RECEIVED_FAILED, name);
       count(sent ? PEER_SENT_FAILURES : PEER_RECEIVED_FAILURES, name);
       return;
     }
     count(sent ? SNAPSHOTS_SENT : SNAPSHOTS_RECEIVED, name);
     metrics
-        .observe(sent ? SNAPSHOTS_SENT_TIME : SNAPSHOTS_RECEIVED_TIME, name)
+        .histogram(sent ? SNAPSHOTS_SENT_TIME : SNAPSHOTS_RECEIVED_TIME, name)
         .accept(nanos / NANOS_PER_SECOND);
     if (!sent) {
       saves.accept(nanos / NANOS_PER_SECOND);
@@ -60,12 +60,13 @@ final class SnapshotMetrics implements SnapshotObserver {
     fileSyncs.accept(nanos / NANOS_PER_SECOND);
   }
 
-  private AtomicLong running(Way way, long peer) {
-    return (way == Way.SENT ? sending : receiving).computeIfAbsent(peer, _ -> new AtomicLong());
+  private AtomicLong running(Way direction, long peer) {
+    return (direction == Way.SENT ? sending : receiving)
+        .computeIfAbsent(peer, _ -> new AtomicLong());
   }
 
   private void count(Metric metric, String peer) {
-    metrics.count(metric, peer).increment();
+    metrics.counter(metric, peer).increment();
   }
 
   private static Map<List<String>, Double> byPeer(Map<Long, AtomicLong> running) {

@@ -8,10 +8,10 @@ public interface SnapshotObserver {
   SnapshotObserver NONE =
       new SnapshotObserver() {
         @Override
-        public void began(Way way, long peer) {}
+        public void began(Way direction, long peer) {}
 
         @Override
-        public void ended(Way way, long peer, boolean whole, long nanos) {}
+        public void ended(Way direction, long peer, boolean succeeded, long nanos) {}
 
         @Override
         public void fileSynced(long nanos) {}
@@ -23,11 +23,11 @@ public interface SnapshotObserver {
     RECEIVED
   }
 
-  void began(Way way, long peer);
+  void began(Way direction, long peer);
 
-  /// @param whole whether a received snapshot is complete and durable, or a sent one was accepted
+  /// @param succeeded whether a received snapshot is complete and durable, or a sent one was accepted
   /// @param nanos the duration of the transfer
-  void ended(Way way, long peer, boolean whole, long nanos);
+  void ended(Way direction, long peer, boolean succeeded, long nanos);
 
   /// A received file is durable.
   ///

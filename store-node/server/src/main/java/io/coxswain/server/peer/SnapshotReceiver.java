@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 /// The files of an interrupted transfer stay in [SnapshotStaging] until the next transfer, or for
 /// [Deadlines#SNAPSHOT_RETENTION].
 final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
-  private final Mailbox<Event> own;
+  private final Mailbox<Event> mailbox;
   private final Disk disk;
   private final SnapshotStaging staging;
   private final Clock clock;
-  private final LinkObserver witness;
+  private final LinkObserver observer;
   private final PeerHandler handler;
   private @Nullable Session current;
   private long clearAtNanos = Long.MAX_VALUE;
@@ -49,20 +49,20 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   }
 
   /// @param world provides the staging directory for incoming files
-  SnapshotReceiver(Mailbox<Event> own, PeerTransport.World world, PeerHandler handler)
+  SnapshotReceiver(Mailbox<Event> mailbox, PeerTransport.World world, PeerHandler handler)
       throws IOException {
-    this.own = own;
+    this.mailbox = mailbox;
     this.disk = world.disk();
     this.staging = new SnapshotStaging(disk, world.staging());
     this.clock = world.clock();
-    this.witness = world.witness();
+    this.observer = world.observer();
     this.handler = handler;
     if (disk.exists(world.staging())) {
-      retain();
+      extendRetention();
     }
   }
 
-  private void retain() {
+  private void extendRetention() {
     clearAtNanos = clock.nanoTime() + Deadlines.SNAPSHOT_RETENTION.toNanos();
   }
 
@@ -82,7 +82,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   /// Lists one page of the retained files for a sender that is about to begin. Any thread.
   CompletableFuture<RetainedFilesReply> retainedAfter(String name) {
     CompletableFuture<RetainedFilesReply> reply = new CompletableFuture<>();
-    if (!own.offer(new Event.ListRetained(name, reply))) {
+    if (!mailbox.offer(new Event.ListRetained(name, reply))) {
       reply.completeExceptionally(new IOException("this member is overloaded or stopping"));
     }
     return reply;
@@ -93,7 +93,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
       Function<Route, Optional<Status>> check, ServerCallStreamObserver<SnapshotReply> reply) {
     Session session = new Session(check, reply);
     reply.disableAutoRequest();
-    reply.setOnCancelHandler(() -> own.offerUrgent(new Event.Broken(session)));
+    reply.setOnCancelHandler(() -> mailbox.offerUrgent(new Event.Broken(session)));
     reply.request(1);
     return session;
   }
@@ -101,7 +101,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Chunk(Session session, SnapshotChunk chunk) -> take(session, chunk);
+      case Event.Chunk(Session session, SnapshotChunk chunk) -> onChunk(session, chunk);
       case Event.Broken(Session session) -> {
         if (session.equals(current)) {
           current = null;
@@ -109,7 +109,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         session.suspend();
       }
       case Event.ListRetained(String after, CompletableFuture<RetainedFilesReply> reply) -> {
-        displace();
+        cancelCurrent();
         try {
           reply.complete(
               RetainedFilesReply.newBuilder().addAllFiles(staging.listAfter(after)).build());
@@ -118,10 +118,10 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         }
       }
     }
-    retain();
+    extendRetention();
   }
 
-  private void displace() {
+  private void cancelCurrent() {
     Session older = current;
     if (older != null) {
       older.suspend();
@@ -129,16 +129,16 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     }
   }
 
-  private void take(Session session, SnapshotChunk chunk) {
-    if (session.over) {
+  private void onChunk(Session session, SnapshotChunk chunk) {
+    if (session.finished) {
       return;
     }
     try {
       switch (chunk.getPartCase()) {
         case HEAD -> begin(session, chunk);
         case DATA -> {
-          session.arriving().take(chunk.getData());
-          witness.received(session.from, chunk.getData().getData().size());
+          session.arriving().write(chunk.getData());
+          observer.received(session.from, chunk.getData().getData().size());
           session.reply.request(1);
         }
         case TAIL -> complete(session, session.arriving().complete(chunk.getTail()));
@@ -152,36 +152,36 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   private void begin(Session session, SnapshotChunk chunk) throws IOException {
     Optional<Status> refusal = session.check.apply(chunk.getHead().getRoute());
     if (refusal.isPresent()) {
-      session.over = true;
+      session.finished = true;
       session.reply.onError(refusal.get().asException());
       return;
     }
-    displace();
+    cancelCurrent();
     current = session;
-    session.begins(chunk.getHead().getRoute().getFromId());
-    session.arriving = new ArrivingSnapshot(disk, this::synced, staging, chunk.getHead());
+    session.recordStart(chunk.getHead().getRoute().getFromId());
+    session.arriving = new ArrivingSnapshot(disk, this::timedSync, staging, chunk.getHead());
     session.reply.request(1);
   }
 
-  private void synced(Disk.File file) throws IOException {
+  private void timedSync(Disk.File file) throws IOException {
     long start = clock.nanoTime();
     file.sync();
-    witness.snapshots().fileSynced(clock.nanoTime() - start);
+    observer.snapshots().fileSynced(clock.nanoTime() - start);
   }
 
   private void complete(Session session, ArrivingSnapshot arrived) {
     current = null;
-    session.ends(true);
-    session.over = true;
+    session.recordEnd(true);
+    session.finished = true;
     session.arriving = null;
     var _ =
         handler
             .onSnapshot(arrived.message(), arrived.directory())
             .whenComplete((_, failure) ->
-                session.answer(
+                session.respond(
                     failure == null
                         ? SnapshotReply.newBuilder().setAccepted(true).build()
-                        : reason(String.valueOf(failure.getMessage())).toBuilder()
+                        : rejection(String.valueOf(failure.getMessage())).toBuilder()
                             .setDamaged(failure instanceof SnapshotDamaged)
                             .build()));
   }
@@ -191,10 +191,10 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
       current = null;
     }
     session.discard();
-    session.answer(reason(why));
+    session.respond(rejection(why));
   }
 
-  private static SnapshotReply reason(String why) {
+  private static SnapshotReply rejection(String why) {
     return SnapshotReply.newBuilder().setReason(why).build();
   }
 
@@ -204,7 +204,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     private final Function<Route, Optional<Status>> check;
     private final ServerCallStreamObserver<SnapshotReply> reply;
     private @Nullable ArrivingSnapshot arriving;
-    private boolean over;
+    private boolean finished;
     private long from = MemberId.NONE;
     private long begunAtNanos;
 
@@ -216,14 +216,14 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
 
     @Override
     public void onNext(SnapshotChunk chunk) {
-      if (!own.offer(new Event.Chunk(this, chunk))) {
+      if (!mailbox.offer(new Event.Chunk(this, chunk))) {
         reply.onError(Status.UNAVAILABLE.withDescription("the member is stopping").asException());
       }
     }
 
     @Override
     public void onError(Throwable failure) {
-      own.offerUrgent(new Event.Broken(this));
+      mailbox.offerUrgent(new Event.Broken(this));
     }
 
     @Override
@@ -236,17 +236,17 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
       return arriving;
     }
 
-    private void begins(long peer) {
+    private void recordStart(long peer) {
       from = peer;
       begunAtNanos = clock.nanoTime();
-      witness.snapshots().began(SnapshotObserver.Way.RECEIVED, peer);
+      observer.snapshots().began(SnapshotObserver.Way.RECEIVED, peer);
     }
 
-    private void ends(boolean whole) {
+    private void recordEnd(boolean succeeded) {
       if (from != MemberId.NONE) {
-        witness
+        observer
             .snapshots()
-            .ended(SnapshotObserver.Way.RECEIVED, from, whole, clock.nanoTime() - begunAtNanos);
+            .ended(SnapshotObserver.Way.RECEIVED, from, succeeded, clock.nanoTime() - begunAtNanos);
         from = MemberId.NONE;
       }
     }
@@ -259,17 +259,17 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     }
 
     private void suspend() {
-      over = true;
-      ends(false);
+      finished = true;
+      recordEnd(false);
       if (arriving != null) {
         arriving.suspend();
         arriving = null;
       }
     }
 
-    private void answer(SnapshotReply answer) {
+    private void respond(SnapshotReply response) {
       if (!reply.isCancelled()) {
-        reply.onNext(answer);
+        reply.onNext(response);
         reply.onCompleted();
       }
     }

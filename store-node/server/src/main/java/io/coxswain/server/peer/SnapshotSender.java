@@ -35,13 +35,13 @@ import org.jspecify.annotations.Nullable;
 /// only when the connection is writable, so a slow receiver costs no memory. It may block on disk
 /// I/O.
 final class SnapshotSender implements Lane<SnapshotSender.Event> {
-  private final Mailbox<Event> own;
+  private final Mailbox<Event> mailbox;
   private final Disk disk;
   private final Clock clock;
   private final PeerIdentity self;
-  private final LinkObserver witness;
+  private final LinkObserver observer;
   private final Deadlines deadlines;
-  private final RateLimiter pace;
+  private final RateLimiter rateLimiter;
   private final ArrayDeque<Job> waiting = new ArrayDeque<>();
   private @Nullable Transfer running;
 
@@ -68,14 +68,14 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       CompletableFuture<Void> done) {}
 
   SnapshotSender(
-      Mailbox<Event> own, PeerTransport.World world, PeerIdentity self, PeerSettings settings) {
-    this.own = own;
+      Mailbox<Event> mailbox, PeerTransport.World world, PeerIdentity self, PeerSettings settings) {
+    this.mailbox = mailbox;
     this.disk = world.disk();
     this.clock = world.clock();
-    this.witness = world.witness();
+    this.observer = world.observer();
     this.self = self;
     this.deadlines = settings.deadlines();
-    this.pace = new RateLimiter(settings.snapshotBytesPerSecond(), clock.nanoTime());
+    this.rateLimiter = new RateLimiter(settings.snapshotBytesPerSecond(), clock.nanoTime());
   }
 
   @Override
@@ -83,16 +83,16 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     switch (event) {
       case Event.Send(Job job) -> {
         waiting.add(job);
-        next();
+        startNext();
       }
       case Event.Retained(Transfer transfer, List<RetainedFile> page) -> {
         if (transfer.equals(running)) {
-          reading(transfer, () -> transfer.compare(page));
+          runOrFail(transfer, () -> transfer.compare(page));
         }
       }
       case Event.Ready(Transfer transfer) -> {
         if (transfer.equals(running)) {
-          proceed(transfer);
+          resume(transfer);
         }
       }
       case Event.Ended(Transfer transfer, Status status, String reason) -> {
@@ -108,7 +108,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     if (running == null) {
       return Long.MAX_VALUE;
     }
-    return running.isPaced() ? pace.dueAtNanos() : running.silentAtNanos();
+    return running.isReadyToSend() ? rateLimiter.dueAtNanos() : running.deadlineNanos();
   }
 
   @Override
@@ -116,36 +116,36 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     if (running == null) {
       return;
     }
-    if (running.isPaced()) {
-      proceed(running);
-    } else if (clock.nanoTime() - running.silentAtNanos() >= 0) {
+    if (running.isReadyToSend()) {
+      resume(running);
+    } else if (clock.nanoTime() - running.deadlineNanos() >= 0) {
       end(
           running,
           Status.DEADLINE_EXCEEDED,
-          "the transfer made no progress for " + running.patience());
+          "the transfer made no progress for " + running.timeout());
     }
   }
 
-  private void next() {
+  private void startNext() {
     Job job = running == null ? waiting.poll() : null;
     if (job == null) {
       return;
     }
     Transfer transfer = new Transfer(job);
     running = transfer;
-    witness.snapshots().began(SnapshotObserver.Way.SENT, job.message().to());
-    reading(transfer, transfer::begin);
+    observer.snapshots().began(SnapshotObserver.Way.SENT, job.message().to());
+    runOrFail(transfer, transfer::begin);
   }
 
-  private void proceed(Transfer transfer) {
-    reading(transfer, transfer::sendWhileReady);
+  private void resume(Transfer transfer) {
+    runOrFail(transfer, transfer::sendWhileReady);
   }
 
   private interface Step {
     void run() throws IOException;
   }
 
-  private void reading(Transfer transfer, Step step) {
+  private void runOrFail(Transfer transfer, Step step) {
     try {
       step.run();
     } catch (IOException unreadable) {
@@ -159,7 +159,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
   private void end(Transfer transfer, Status status, String reason) {
     running = null;
     transfer.close();
-    witness
+    observer
         .snapshots()
         .ended(
             SnapshotObserver.Way.SENT,
@@ -173,7 +173,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     } else {
       transfer.job.done().completeExceptionally(status.withDescription(reason).asException());
     }
-    next();
+    startNext();
   }
 
   /// A transfer in progress. gRPC's callbacks become lane events.
@@ -183,7 +183,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     private @Nullable ClientCallStreamObserver<SnapshotChunk> stream;
     private boolean allSent;
     private final long begunAtNanos = clock.nanoTime();
-    private long movedAtNanos = begunAtNanos;
+    private long lastProgressNanos = begunAtNanos;
 
     Transfer(Job job) {
       this.job = job;
@@ -212,7 +212,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
               .future()
               .whenComplete((page, failure) -> {
                 if (failure == null) {
-                  own.offerUrgent(new Event.Retained(this, page.getFilesList()));
+                  mailbox.offerUrgent(new Event.Retained(this, page.getFilesList()));
                 } else {
                   onError(failure);
                 }
@@ -222,7 +222,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     /// Compares a page of the receiver's retained files with the local ones. It requests the next
     /// page first, so that both sides work in parallel.
     void compare(List<RetainedFile> page) throws IOException {
-      movedAtNanos = clock.nanoTime();
+      lastProgressNanos = clock.nanoTime();
       if (page.isEmpty()) {
         sendHead();
       } else {
@@ -237,7 +237,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
           .onNext(
               SnapshotChunk.newBuilder()
                   .setHead(
-                      Checksums.sealed(
+                      Checksums.withChecksum(
                           MessageEncoder.encode(job.message)
                               .setRoute(self.routeTo(job.message.to()))
                               .addAllFiles(requireNonNull(files).files())))
@@ -246,35 +246,35 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     }
 
     /// Whether a chunk can be sent as soon as the rate limit allows.
-    boolean isPaced() {
+    boolean isReadyToSend() {
       return !allSent && stream != null && stream.isReady();
     }
 
     /// The time at which the transfer times out unless it makes progress.
-    long silentAtNanos() {
-      return movedAtNanos + patience().toNanos();
+    long deadlineNanos() {
+      return lastProgressNanos + timeout().toNanos();
     }
 
-    Duration patience() {
+    Duration timeout() {
       return allSent
           ? deadlines.snapshotCheck(requireNonNull(files).bytes())
-          : deadlines.snapshotSilence();
+          : deadlines.snapshotIdleTimeout();
     }
 
     void sendWhileReady() throws IOException {
       ClientCallStreamObserver<SnapshotChunk> to = requireNonNull(stream);
       DepartingSnapshot source = requireNonNull(files);
-      while (isPaced() && pace.isDue(clock.nanoTime())) {
-        movedAtNanos = clock.nanoTime();
+      while (isReadyToSend() && rateLimiter.isDue(clock.nanoTime())) {
+        lastProgressNanos = clock.nanoTime();
         if (!source.hasNext()) {
           to.onNext(SnapshotChunk.newBuilder().setTail(source.tail()).build());
           to.onCompleted();
           allSent = true;
         } else {
-          SnapshotData piece = source.next(SnapshotFiles.CHUNK_BYTES);
-          to.onNext(SnapshotChunk.newBuilder().setData(piece).build());
-          witness.sent(job.message.to(), piece.getData().size());
-          pace.took(piece.getData().size(), movedAtNanos);
+          SnapshotData chunk = source.next(SnapshotFiles.CHUNK_BYTES);
+          to.onNext(SnapshotChunk.newBuilder().setData(chunk).build());
+          observer.sent(job.message.to(), chunk.getData().size());
+          rateLimiter.recordSent(chunk.getData().size(), lastProgressNanos);
         }
       }
     }
@@ -292,25 +292,25 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     @Override
     public void beforeStart(ClientCallStreamObserver<SnapshotChunk> requests) {
       stream = requests;
-      requests.setOnReadyHandler(() -> own.offerUrgent(new Event.Ready(this)));
+      requests.setOnReadyHandler(() -> mailbox.offerUrgent(new Event.Ready(this)));
     }
 
     @Override
     public void onNext(SnapshotReply reply) {
       Status refusal = reply.getDamaged() ? Status.DATA_LOSS : Status.ABORTED;
       Status status = reply.getAccepted() ? Status.OK : refusal;
-      own.offerUrgent(new Event.Ended(this, status, reply.getReason()));
+      mailbox.offerUrgent(new Event.Ended(this, status, reply.getReason()));
     }
 
     @Override
     public void onError(Throwable failure) {
       Status status = Status.fromThrowable(failure);
-      own.offerUrgent(new Event.Ended(this, status, String.valueOf(status.getDescription())));
+      mailbox.offerUrgent(new Event.Ended(this, status, String.valueOf(status.getDescription())));
     }
 
     @Override
     public void onCompleted() {
-      own.offerUrgent(new Event.Ended(this, Status.UNKNOWN, "the receiver did not respond"));
+      mailbox.offerUrgent(new Event.Ended(this, Status.UNKNOWN, "the receiver did not respond"));
     }
   }
 }

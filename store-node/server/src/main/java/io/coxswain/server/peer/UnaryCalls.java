@@ -28,7 +28,7 @@ final class UnaryCalls implements AutoCloseable {
   private final Dialer dialer;
   private final PeerLoops loops;
   private final LongFunction<Optional<InetAddress>> pinned;
-  private final Map<Long, Line> lines = new ConcurrentHashMap<>();
+  private final Map<Long, Line> channelsByMember = new ConcurrentHashMap<>();
 
   /// The channels to one member. A dropped packet blocks its whole connection, so telemetry and
   /// padded probes, which send full-size packets, do not share one with lease renewals.
@@ -64,7 +64,7 @@ final class UnaryCalls implements AutoCloseable {
 
   /// Creates channels to the first address of each of these members, and closes all other channels.
   void update(Map<Long, List<URI>> members) {
-    lines
+    channelsByMember
         .entrySet()
         .removeIf(entry -> {
           boolean gone = !entry.getValue().addresses().equals(members.get(entry.getKey()));
@@ -74,7 +74,7 @@ final class UnaryCalls implements AutoCloseable {
           return gone;
         });
     members.forEach((id, addresses) ->
-        lines.computeIfAbsent(
+        channelsByMember.computeIfAbsent(
             id,
             _ ->
                 new Line(
@@ -85,35 +85,36 @@ final class UnaryCalls implements AutoCloseable {
     return dialer.channel(addresses.getFirst(), () -> pinned.apply(id), loops.bulk());
   }
 
-  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration patience) {
-    Line line = lines.get(to);
-    if (line == null) {
+  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout) {
+    Line peer = channelsByMember.get(to);
+    if (peer == null) {
       return CompletableFuture.failedFuture(
           Status.UNAVAILABLE
               .withDescription("member %x is unknown to this member".formatted(to))
               .asException());
     }
-    ManagedChannel channel = line.channelFor(request);
+    ManagedChannel channel = peer.channelFor(request);
     channel.resetConnectBackoff();
-    ForwardRequest addressed = Checksums.sealed(request.toBuilder().setRoute(self.routeTo(to)));
+    ForwardRequest addressed =
+        Checksums.withChecksum(request.toBuilder().setRoute(self.routeTo(to)));
     CompletableFuture<ForwardReply> reply =
-        ask(channel, patience, (stub, answer) -> stub.forward(addressed, answer));
+        invoke(channel, timeout, (stub, response) -> stub.forward(addressed, response));
     return reply
         .whenComplete((_, failure) -> {
-          if (failure != null && !channel.equals(line.requests()) && timedOut(failure)) {
+          if (failure != null && !channel.equals(peer.requests()) && timedOut(failure)) {
             // Reconnect, because TCP's retransmission backoff would continue after the network
             // recovers.
             channel.enterIdle();
           }
         })
-        .thenApply(UnaryCalls::intact);
+        .thenApply(UnaryCalls::requireIntact);
   }
 
   private static boolean timedOut(Throwable failure) {
     return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
   }
 
-  private static ForwardReply intact(ForwardReply reply) {
+  private static ForwardReply requireIntact(ForwardReply reply) {
     if (!Checksums.isIntact(reply)) {
       throw Checksums.DAMAGED.asRuntimeException();
     }
@@ -123,33 +124,33 @@ final class UnaryCalls implements AutoCloseable {
   /// Makes the next call use a new connection. The old one may lead to a host that disappeared
   /// without closing it, or to an address from a stale DNS lookup.
   void redial(long to) {
-    Line line = lines.get(to);
-    if (line != null) {
-      line.channels().forEach(ManagedChannel::enterIdle);
+    Line peer = channelsByMember.get(to);
+    if (peer != null) {
+      peer.channels().forEach(ManagedChannel::enterIdle);
     }
   }
 
-  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration patience) {
+  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration timeout) {
     ManagedChannel channel = dialer.channel(address, Optional::empty, loops.bulk());
     CompletableFuture<RecallReply> reply =
-        ask(channel, patience, (stub, answer) -> stub.recall(request, answer));
+        invoke(channel, timeout, (stub, response) -> stub.recall(request, response));
     return reply.whenComplete((_, _) -> channel.shutdown());
   }
 
-  private static <T> CompletableFuture<T> ask(
+  private static <T> CompletableFuture<T> invoke(
       ManagedChannel channel,
-      Duration patience,
+      Duration timeout,
       BiConsumer<PeerGrpc.PeerStub, StreamObserver<T>> call) {
-    SingleAnswer<T> answer = new SingleAnswer<>();
+    SingleAnswer<T> response = new SingleAnswer<>();
     call.accept(
-        PeerGrpc.newStub(channel).withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS),
-        answer);
-    return answer.future();
+        PeerGrpc.newStub(channel).withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
+        response);
+    return response.future();
   }
 
   @Override
   public void close() {
-    lines.values().forEach(line -> line.channels().forEach(ManagedChannel::shutdownNow));
-    lines.clear();
+    channelsByMember.values().forEach(peer -> peer.channels().forEach(ManagedChannel::shutdownNow));
+    channelsByMember.clear();
   }
 }

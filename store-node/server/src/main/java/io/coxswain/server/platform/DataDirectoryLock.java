@@ -86,21 +86,21 @@ public final class DataDirectoryLock implements Closeable {
   /// that loses a directory entry loses everything below it. The parent is fsynced even if the
   /// directory exists, because an earlier start may have crashed before its fsync.
   private static void createDurably(Path directory) throws IOException {
-    Path above = directory.getParent();
-    if (above == null) {
+    Path parent = directory.getParent();
+    if (parent == null) {
       return;
     }
-    if (Files.notExists(above)) {
-      createDurably(above);
+    if (Files.notExists(parent)) {
+      createDurably(parent);
     }
-    boolean madeByOthers = Files.isDirectory(directory) && !Files.isReadable(above);
+    boolean madeByOthers = Files.isDirectory(directory) && !Files.isReadable(parent);
     Files.createDirectories(
         directory,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     if (madeByOthers) {
       return; // a mount point below a directory that this process may not open
     }
-    try (FileChannel names = FileChannel.open(above, READ)) {
+    try (FileChannel names = FileChannel.open(parent, READ)) {
       names.force(true);
     }
   }

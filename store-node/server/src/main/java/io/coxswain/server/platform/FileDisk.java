@@ -90,7 +90,7 @@ public final class FileDisk implements Disk {
   }
 
   /// Whether both paths exist and lead to one file, also through a link or a bind mount.
-  public static boolean isSame(Path one, Path other) throws IOException {
+  public static boolean isSameFile(Path one, Path other) throws IOException {
     return exists(one) && exists(other) && Files.isSameFile(one, other);
   }
 
@@ -130,12 +130,12 @@ public final class FileDisk implements Disk {
 
   @Override
   public void delete(String path) throws IOException {
-    Path victim = resolve(path);
-    if (!Files.exists(victim, LinkOption.NOFOLLOW_LINKS)) {
+    Path target = resolve(path);
+    if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
     Files.walkFileTree(
-        victim,
+        target,
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)

@@ -22,7 +22,7 @@ final class FileShrinker {
 
   /// Allows one file to shrink at a time. Other files are freed immediately meanwhile, so that
   /// deleted files cannot accumulate on a slow disk.
-  private final Semaphore turn = new Semaphore(1);
+  private final Semaphore shrinkPermit = new Semaphore(1);
 
   /// Removes a file's name durably. Otherwise a power loss could bring back the truncated file.
   interface Unlink {
@@ -42,7 +42,7 @@ final class FileShrinker {
     boolean shrinking = false;
     try {
       unlink.run();
-      if (turn.tryAcquire()) {
+      if (shrinkPermit.tryAcquire()) {
         background.execute(() -> shrink(channel));
         shrinking = true;
       }
@@ -74,7 +74,7 @@ final class FileShrinker {
           .addKeyValue("reason", failure.getMessage())
           .log("failed to truncate a deleted file; its space is freed at once");
     } finally {
-      turn.release();
+      shrinkPermit.release();
     }
   }
 }

@@ -38,13 +38,13 @@ public final class Jvm {
     try (Resources restore = new Resources()) {
       HeapSizing.TIGHT.setActive(true);
       restore.onClose(() -> HeapSizing.TIGHT.setActive(false));
-      set("G1PeriodicGCInterval", "250", restore);
+      overrideOption("G1PeriodicGCInterval", "250", restore);
       Thread.sleep(COLLECTED_WITHIN);
     }
     trimNativeHeap();
   }
 
-  private static void set(String option, String value, Resources restore) {
+  private static void overrideOption(String option, String value, Resources restore) {
     String before = options().getVMOption(option).getValue();
     options().setVMOption(option, value);
     restore.onClose(() -> options().setVMOption(option, before));

@@ -17,7 +17,7 @@ public final class MutedThreads implements AutoCloseable {
 
   /// Whether the current thread is muted. Threads in the shared pools of gRPC and Netty never are,
   /// even if a muted thread started them.
-  public static boolean includeCurrent() {
+  public static boolean isCurrentThreadMuted() {
     MutedThreads mark = MARK.get();
     String name = Thread.currentThread().getName();
     return mark != null

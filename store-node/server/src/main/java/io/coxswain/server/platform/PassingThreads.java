@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 /// Runs each task on a new virtual thread. It is meant for infrequent, blocking tasks.
 public final class PassingThreads implements Executor {
   /// Returns an executor that runs tasks one at a time on a virtual thread.
-  public static ExecutorService inTurn() {
+  public static ExecutorService sequential() {
     return Executors.newSingleThreadExecutor(Thread.ofVirtual().name("passing").factory());
   }
 

@@ -41,7 +41,7 @@ public final class Sockets {
   }
 
   /// Returns the server channel type for an address.
-  public static Class<? extends ServerChannel> listening(SocketAddress address) {
+  public static Class<? extends ServerChannel> serverChannelType(SocketAddress address) {
     if (address instanceof DomainSocketAddress) {
       return EpollServerDomainSocketChannel.class;
     }
@@ -49,7 +49,7 @@ public final class Sockets {
   }
 
   /// Returns the client channel type for a unix socket or for TCP.
-  public static Class<? extends Channel> connecting(boolean unix) {
+  public static Class<? extends Channel> clientChannelType(boolean unix) {
     if (unix) {
       return EpollDomainSocketChannel.class;
     }
@@ -66,7 +66,7 @@ public final class Sockets {
   /// the path must be unused or be a stale socket.
   ///
   /// @throws IOException if the file is not a socket, or a process listens on it
-  public static SocketAddress vacantUnixSocket(String file) throws IOException {
+  public static SocketAddress unusedUnixSocket(String file) throws IOException {
     if (!Epoll.isAvailable()) {
       throw new IOException("unix sockets need Linux's epoll", Epoll.unavailabilityCause());
     }
@@ -79,7 +79,7 @@ public final class Sockets {
       if ((mode & FILE_TYPE_BITS) != SOCKET_TYPE) {
         throw new IOException("the path exists and is not a socket");
       }
-      if (answers(path)) {
+      if (acceptsConnections(path)) {
         throw new BindException("Address already in use");
       }
     }
@@ -102,10 +102,10 @@ public final class Sockets {
     }
   }
 
-  private static boolean answers(Path socket) throws IOException {
+  private static boolean acceptsConnections(Path socket) throws IOException {
     try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       return true;
-    } catch (ConnectException nobody) {
+    } catch (ConnectException refused) {
       return false;
     }
   }

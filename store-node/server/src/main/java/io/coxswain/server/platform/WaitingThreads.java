@@ -9,7 +9,7 @@ public final class WaitingThreads {
   private WaitingThreads() {}
 
   /// Creates an executor, which the caller must shut down.
-  public static ExecutorService open() {
+  public static ExecutorService newExecutor() {
     return Executors.newThreadPerTaskExecutor(
         Thread.ofVirtual().name("waiting call ", 0).factory());
   }

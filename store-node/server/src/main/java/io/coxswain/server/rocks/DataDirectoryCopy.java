@@ -22,7 +22,7 @@ public final class DataDirectoryCopy {
 
   /// @param walDir the member's `--wal-dir`, if it has one
   /// @param target becomes a data directory that contains its WAL
-  public static void make(Path dataDir, Optional<Path> walDir, Path target) throws IOException {
+  public static void copy(Path dataDir, Optional<Path> walDir, Path target) throws IOException {
     Path wal = findWal(dataDir, walDir);
     try (DataDirectoryLock _ = DataDirectoryLock.acquireForReading(dataDir)) {
       Files.createDirectories(target.resolve(DataLayout.MEMBER));
@@ -68,7 +68,7 @@ public final class DataDirectoryCopy {
       for (Path path : children.toList()) {
         Path copy = to.resolve(path.getFileName());
         if (!Files.isDirectory(path)) {
-          if (!isImmutable(path) || !link(copy, path)) {
+          if (!isImmutable(path) || !tryLink(copy, path)) {
             Files.copy(path, copy);
           }
         } else if (!path.endsWith("lost+found")) { // only root can read it
@@ -83,7 +83,7 @@ public final class DataDirectoryCopy {
     return file.toString().endsWith(".sst");
   }
 
-  private static boolean link(Path link, Path file) throws IOException {
+  private static boolean tryLink(Path link, Path file) throws IOException {
     try {
       Files.createLink(link, file);
       return true;

@@ -29,10 +29,11 @@ final class OpenFailures {
 
   /// Runs the attempt, and retries it once if it reports corruption.
   ///
-  /// @param what the operation, as it follows "the state store cannot" in the error message
+  /// @param operation the operation, as it follows "the state store cannot" in the error message
   /// @throws StateStore.Damaged if the corruption repeats, or a file is missing
   /// @throws StoreFault `FORMAT_TOO_NEW`
-  static <T> T attempt(String what, Path directory, Attempt<T> attempt) throws IOException {
+  static <T> T retryOnCorruption(String operation, Path directory, Attempt<T> attempt)
+      throws IOException {
     try {
       try {
         return attempt.run();
@@ -43,7 +44,7 @@ final class OpenFailures {
         return attempt.run();
       }
     } catch (RocksDBException failure) {
-      throw classify(what, directory, failure);
+      throw classify(operation, directory, failure);
     }
   }
 
@@ -52,7 +53,7 @@ final class OpenFailures {
     return status != null && status.getCode() == Status.Code.Corruption;
   }
 
-  private static IOException classify(String what, Path directory, RocksDBException failure) {
+  private static IOException classify(String operation, Path directory, RocksDBException failure) {
     if (String.valueOf(failure.getMessage()).contains(NEWER_FORMAT)) {
       throw new StoreFault(
           FaultCode.FORMAT_TOO_NEW,
@@ -61,7 +62,7 @@ final class OpenFailures {
           "The data is intact; do not delete it. Run the version that wrote it, or a later one.",
           failure);
     }
-    IOException described = RocksStateStore.failed(what, failure);
+    IOException described = RocksStateStore.toIoException(operation, failure);
     try {
       if (isCorruption(failure)) {
         // RocksDB also reports a table file as corrupt if it cannot access it.

@@ -17,21 +17,21 @@ final class RocksBatch implements Batch {
 
   @Override
   public void put(Family family, byte[] key, byte[] value) {
-    change(() -> batch.put(store.handle(family), key, value));
+    addWrite(() -> batch.put(store.handle(family), key, value));
   }
 
   @Override
   public void delete(Family family, byte[] key) {
-    change(() -> batch.delete(store.handle(family), key));
+    addWrite(() -> batch.delete(store.handle(family), key));
   }
 
   @Override
   public void deleteRange(Family family, byte[] from, byte[] to) {
-    change(() -> batch.deleteRange(store.handle(family), from, to));
+    addWrite(() -> batch.deleteRange(store.handle(family), from, to));
   }
 
   /// Returns the native batch for writing. May be called only once.
-  WriteBatch take() {
+  WriteBatch takeForWrite() {
     if (written) {
       throw new IllegalStateException("the batch has been written");
     }
@@ -48,7 +48,7 @@ final class RocksBatch implements Batch {
     void run() throws RocksDBException;
   }
 
-  private void change(Write write) {
+  private void addWrite(Write write) {
     if (written) {
       throw new IllegalStateException("the batch has been written");
     }

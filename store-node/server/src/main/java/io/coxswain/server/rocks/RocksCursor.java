@@ -12,7 +12,7 @@ import org.rocksdb.Slice;
 
 /// A RocksDB iterator with an upper bound. Its view must stay open.
 final class RocksCursor implements Cursor {
-  private final ReadOptions reads;
+  private final ReadOptions readOptions;
   private final @Nullable Slice bound;
   private final RocksIterator iterator;
   private final RocksStateStore store;
@@ -24,17 +24,21 @@ final class RocksCursor implements Cursor {
   private boolean started;
   private boolean valid;
 
-  /// @param reads closed with this cursor
+  /// @param readOptions closed with this cursor
   RocksCursor(
-      RocksStateStore store, Family family, ReadOptions reads, byte[] from, Optional<byte[]> to) {
+      RocksStateStore store,
+      Family family,
+      ReadOptions readOptions,
+      byte[] from,
+      Optional<byte[]> to) {
     this.store = store;
     this.from = from;
     bound = to.map(Slice::new).orElse(null);
-    this.reads = reads;
+    this.readOptions = readOptions;
     if (bound != null) {
-      reads.setIterateUpperBound(bound);
+      readOptions.setIterateUpperBound(bound);
     }
-    iterator = store.db().newIterator(store.handle(family), reads);
+    iterator = store.db().newIterator(store.handle(family), readOptions);
   }
 
   @Override
@@ -48,7 +52,7 @@ final class RocksCursor implements Cursor {
       iterator.seek(from);
       started = true;
     }
-    return moved();
+    return updateValidity();
   }
 
   @Override
@@ -57,10 +61,10 @@ final class RocksCursor implements Cursor {
     from = key;
     steps = 0;
     started = true;
-    return moved();
+    return updateValidity();
   }
 
-  private boolean moved() throws IOException {
+  private boolean updateValidity() throws IOException {
     valid = iterator.isValid();
     if (valid) {
       return true;
@@ -68,12 +72,12 @@ final class RocksCursor implements Cursor {
     try {
       iterator.status();
     } catch (RocksDBException e) {
-      valid = store.readAgain("scan", e, this::moveAgain);
+      valid = store.retryRead("scan", e, this::restorePosition);
     }
     return valid;
   }
 
-  private boolean moveAgain() throws RocksDBException {
+  private boolean restorePosition() throws RocksDBException {
     iterator.seek(from);
     for (long step = 0; step < steps && iterator.isValid(); step++) {
       iterator.next();
@@ -111,7 +115,7 @@ final class RocksCursor implements Cursor {
   public void close() {
     valid = false;
     iterator.close();
-    reads.close();
+    readOptions.close();
     if (bound != null) {
       bound.close();
     }

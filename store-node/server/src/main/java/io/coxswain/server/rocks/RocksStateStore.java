@@ -38,17 +38,17 @@ final class RocksStateStore implements StateStore {
   private final RocksDB db;
   private final Map<Family, ColumnFamilyHandle> handles;
   private final List<AutoCloseable> owned;
-  private final ReadOptions reads = new ReadOptions();
-  private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
+  private final ReadOptions readOptions = new ReadOptions();
+  private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final UserCount users = new UserCount();
 
   /// The options of a manual compaction. [#close()] also uses them to cancel a running one.
-  private final CompactRangeOptions wholeCompaction =
+  private final CompactRangeOptions manualCompaction =
       new CompactRangeOptions()
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
 
-  private boolean compacts;
+  private boolean autoCompactions;
   private volatile @Nullable Damaged damage;
 
   private RocksStateStore(
@@ -56,16 +56,16 @@ final class RocksStateStore implements StateStore {
       RocksDB db,
       Map<Family, ColumnFamilyHandle> handles,
       List<AutoCloseable> owned,
-      boolean compacts) {
+      boolean autoCompactions) {
     this.root = root;
     this.db = db;
     this.handles = handles;
     this.owned = owned;
-    this.compacts = compacts;
+    this.autoCompactions = autoCompactions;
   }
 
   static RocksStateStore open(Path root, Path directory, Tuning tuning) throws IOException {
-    return OpenFailures.attempt(
+    return OpenFailures.retryOnCorruption(
         "open the state in " + directory, directory, () -> openOnce(root, directory, tuning));
   }
 
@@ -73,7 +73,7 @@ final class RocksStateStore implements StateStore {
       throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
     List<ColumnFamilyDescriptor> descriptors = descriptors(tuning, owned);
-    DBOptions database = tuning.database();
+    DBOptions database = tuning.databaseOptions();
     owned.add(database);
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try {
@@ -84,7 +84,7 @@ final class RocksStateStore implements StateStore {
         handles.put(family, inOrder.next());
       }
       owned.addAll(0, opened);
-      return new RocksStateStore(root, db, handles, owned, tuning.compacts());
+      return new RocksStateStore(root, db, handles, owned, tuning.autoCompactions());
     } catch (RocksDBException e) {
       closeAll(owned);
       throw e;
@@ -94,7 +94,7 @@ final class RocksStateStore implements StateStore {
   /// Reads every block of every file and compares checksums.
   static void verify(Path directory, Tuning tuning) throws IOException {
     var _ =
-        OpenFailures.attempt(
+        OpenFailures.retryOnCorruption(
             "verify the checksums in " + directory,
             directory,
             () -> {
@@ -106,7 +106,7 @@ final class RocksStateStore implements StateStore {
   private static void verifyOnce(Path directory, Tuning tuning) throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
     List<ColumnFamilyDescriptor> descriptors = descriptors(tuning, owned);
-    DBOptions database = tuning.database();
+    DBOptions database = tuning.databaseOptions();
     owned.add(database);
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try (RocksDB db = RocksDB.openReadOnly(database, directory.toString(), descriptors, opened)) {
@@ -123,11 +123,11 @@ final class RocksStateStore implements StateStore {
   private static List<ColumnFamilyDescriptor> descriptors(
       Tuning tuning, List<AutoCloseable> owned) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-    ColumnFamilyOptions unused = tuning.family(Family.META);
+    ColumnFamilyOptions unused = tuning.familyOptions(Family.META);
     owned.add(unused);
     descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, unused));
     for (Family family : Family.values()) {
-      ColumnFamilyOptions options = tuning.family(family);
+      ColumnFamilyOptions options = tuning.familyOptions(family);
       owned.add(options);
       descriptors.add(new ColumnFamilyDescriptor(nameOf(family), options));
     }
@@ -161,25 +161,25 @@ final class RocksStateStore implements StateStore {
 
   @Override
   public void write(Batch batch) throws IOException {
-    users.enter();
+    users.acquire();
     try {
-      db.write(writes, ((RocksBatch) batch).take());
+      db.write(writeOptions, ((RocksBatch) batch).takeForWrite());
     } catch (RocksDBException e) {
-      throw failedToWrite("write a batch", e);
+      throw writeFailure("write a batch", e);
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
   @Override
   public byte @Nullable [] get(Family family, byte[] key) throws IOException {
-    users.enter();
+    users.acquire();
     try {
-      return db.get(handle(family), reads, key);
+      return db.get(handle(family), readOptions, key);
     } catch (RocksDBException e) {
-      return readAgain("read from " + family, e, () -> db.get(handle(family), reads, key));
+      return retryRead("read from " + family, e, () -> db.get(handle(family), readOptions, key));
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
@@ -190,38 +190,38 @@ final class RocksStateStore implements StateStore {
 
   @Override
   public void flush() throws IOException {
-    users.enter();
+    users.acquire();
     try (FlushOptions options = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       db.flush(options, new ArrayList<>(handles.values()));
     } catch (RocksDBException e) {
-      throw failedToWrite("flush", e);
+      throw writeFailure("flush", e);
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
   @Override
   public void checkpoint(String directory) throws IOException {
-    users.enter();
+    users.acquire();
     try (Checkpoint checkpoint = Checkpoint.create(db)) {
       Path target = root.resolve(directory);
       checkpoint.createCheckpoint(target.toString());
       RocksStateStores.syncParent(target); // RocksDB fsyncs only the directory's contents
     } catch (RocksDBException e) {
-      throw failedToWrite("make a checkpoint in " + directory, e);
+      throw writeFailure("make a checkpoint in " + directory, e);
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
   @Override
   public long sizeBytes() {
-    return sumOf("rocksdb.total-sst-files-size") + unflushedBytes();
+    return aggregateProperty("rocksdb.total-sst-files-size") + unflushedBytes();
   }
 
   @Override
   public long unflushedBytes() {
-    return sumOf("rocksdb.cur-size-all-mem-tables");
+    return aggregateProperty("rocksdb.cur-size-all-mem-tables");
   }
 
   @Override
@@ -229,15 +229,15 @@ final class RocksStateStore implements StateStore {
     if (damage != null) {
       throw new IOException("the state store cannot rewrite its files because it is damaged");
     }
-    users.enter();
+    users.acquire();
     try {
       for (ColumnFamilyHandle handle : handles.values()) {
-        db.compactRange(handle, null, null, wholeCompaction);
+        db.compactRange(handle, null, null, manualCompaction);
       }
     } catch (RocksDBException e) {
-      throw failedToWrite("rewrite its files", e);
+      throw writeFailure("rewrite its files", e);
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
@@ -249,40 +249,41 @@ final class RocksStateStore implements StateStore {
   public synchronized void allowCompactions(long bytes) throws IOException {
     boolean fits =
         damage == null
-            && bytes >= Math.min(LARGEST_COMPACTION, sumOf("rocksdb.total-sst-files-size"));
-    if (fits == compacts) {
+            && bytes
+                >= Math.min(LARGEST_COMPACTION, aggregateProperty("rocksdb.total-sst-files-size"));
+    if (fits == autoCompactions) {
       return;
     }
-    users.enter();
+    users.acquire();
     try {
       for (ColumnFamilyHandle handle : handles.values()) {
         db.setOptions(
             handle, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!fits).build());
       }
-      compacts = fits;
+      autoCompactions = fits;
     } catch (RocksDBException e) {
-      throw failed("change its compaction settings", e);
+      throw toIoException("change its compaction settings", e);
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
   /// @param property a numeric RocksDB property, which is summed over the column families
-  private long sumOf(String property) {
-    users.enter();
+  private long aggregateProperty(String property) {
+    users.acquire();
     try {
       return db.getAggregatedLongProperty(property);
     } catch (RocksDBException e) {
       throw new IllegalStateException("RocksDB did not report its size", e);
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
   @Override
   public void close() throws IOException {
-    if (wholeCompaction.isOwningHandle()) {
-      wholeCompaction.setCanceled(true);
+    if (manualCompaction.isOwningHandle()) {
+      manualCompaction.setCanceled(true);
     }
     if (!users.close()) {
       return;
@@ -292,12 +293,12 @@ final class RocksStateStore implements StateStore {
     try {
       db.closeE();
     } catch (RocksDBException e) {
-      throw failed("close", e);
+      throw toIoException("close", e);
     } finally {
       closeAll(owned.subList(handles.size() + 1, owned.size()));
-      wholeCompaction.close();
-      writes.close();
-      reads.close();
+      manualCompaction.close();
+      writeOptions.close();
+      readOptions.close();
     }
   }
 
@@ -319,15 +320,15 @@ final class RocksStateStore implements StateStore {
   /// Retries a read that reported corruption, which may have been a transient memory or bus error.
   ///
   /// @throws Damaged if the retry also reports corruption
-  <T extends @Nullable Object> T readAgain(String what, RocksDBException first, Read<T> read)
+  <T extends @Nullable Object> T retryRead(String operation, RocksDBException first, Read<T> read)
       throws IOException {
     if (!OpenFailures.isCorruption(first)) {
-      throw failed(what, first);
+      throw toIoException(operation, first);
     }
     try {
       return read.run();
     } catch (RocksDBException second) {
-      IOException failure = failed(what, second);
+      IOException failure = toIoException(operation, second);
       if (!OpenFailures.isCorruption(second)) {
         throw failure;
       }
@@ -339,7 +340,7 @@ final class RocksStateStore implements StateStore {
 
   /// Converts a write failure, and verifies the files if it reports corruption. Once a compaction
   /// has found corruption, RocksDB fails every write with that status.
-  private IOException failedToWrite(String what, RocksDBException failure) {
+  private IOException writeFailure(String operation, RocksDBException failure) {
     if (OpenFailures.isCorruption(failure)) {
       checkFiles();
       Damaged found = damage;
@@ -347,22 +348,23 @@ final class RocksStateStore implements StateStore {
         return new Damaged(String.valueOf(found.getMessage()), failure);
       }
     }
-    return failed(what, failure);
+    return toIoException(operation, failure);
   }
 
   /// Verifies the checksums of all files, to confirm corruption that another operation reported.
   void checkFiles() {
-    users.enter();
+    users.acquire();
     try {
       if (damage == null) {
         db.verifyChecksum();
       }
     } catch (RocksDBException e) {
       if (OpenFailures.isCorruption(e)) {
-        markDamaged(new Damaged(String.valueOf(failed("read its files", e).getMessage()), e));
+        markDamaged(
+            new Damaged(String.valueOf(toIoException("read its files", e).getMessage()), e));
       }
     } finally {
-      users.leave();
+      users.release();
     }
   }
 
@@ -375,8 +377,8 @@ final class RocksStateStore implements StateStore {
     return Optional.ofNullable(damage);
   }
 
-  static IOException failed(String what, RocksDBException e) {
-    String message = "the state store cannot %s: %s".formatted(what, e.getMessage());
+  static IOException toIoException(String operation, RocksDBException e) {
+    String message = "the state store cannot %s: %s".formatted(operation, e.getMessage());
     Status status = e.getStatus();
     return status != null && status.getSubCode() == Status.SubCode.NoSpace
         ? new Disk.NoSpace(message, e)

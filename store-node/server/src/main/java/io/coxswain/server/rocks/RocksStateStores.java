@@ -54,7 +54,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     }
     StateStore.Damaged damage = damagedDirectories.get(directory);
     RocksStateStore store =
-        RocksStateStore.open(root, path, tuning(damage == null && hasRoomForAnyCompaction(path)));
+        RocksStateStore.open(root, path, tuning(damage == null && hasSpaceForAnyCompaction(path)));
     if (damage != null) {
       store.markDamaged(damage);
     }
@@ -102,13 +102,13 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     return cache.getUsage();
   }
 
-  private Tuning tuning(boolean compacts) {
-    return new Tuning(cache, memtables, files, budget, compacts);
+  private Tuning tuning(boolean autoCompactions) {
+    return new Tuning(cache, memtables, files, budget, autoCompactions);
   }
 
   /// Whether the store can open with compactions enabled. On most disks this avoids enabling them
   /// later, which stalls writes.
-  private static boolean hasRoomForAnyCompaction(Path directory) throws IOException {
+  private static boolean hasSpaceForAnyCompaction(Path directory) throws IOException {
     return Files.getFileStore(directory).getUsableSpace() > 2 * RocksStateStore.LARGEST_COMPACTION;
   }
 

@@ -14,29 +14,29 @@ import org.rocksdb.Snapshot;
 final class RocksView implements View {
   private final RocksStateStore store;
   private final Snapshot snapshot;
-  private final ReadOptions reads;
+  private final ReadOptions readOptions;
   private boolean closed;
 
   RocksView(RocksStateStore store) {
     this.store = store;
-    store.users().enter();
+    store.users().acquire();
     this.snapshot = store.db().getSnapshot();
-    this.reads = new ReadOptions().setSnapshot(snapshot);
+    this.readOptions = new ReadOptions().setSnapshot(snapshot);
   }
 
   @Override
   public byte @Nullable [] get(Family family, byte[] key) throws IOException {
     try {
-      return store.db().get(store.handle(family), reads, key);
+      return store.db().get(store.handle(family), readOptions, key);
     } catch (RocksDBException e) {
-      return store.readAgain(
-          "read from " + family, e, () -> store.db().get(store.handle(family), reads, key));
+      return store.retryRead(
+          "read from " + family, e, () -> store.db().get(store.handle(family), readOptions, key));
     }
   }
 
   @Override
   public Cursor scan(Family family, byte[] from, Optional<byte[]> to) {
-    return new RocksCursor(store, family, new ReadOptions(reads), from, to);
+    return new RocksCursor(store, family, new ReadOptions(readOptions), from, to);
   }
 
   /// Scans without filling the block cache. Refilling the whole cache evicts hot blocks and can
@@ -44,7 +44,8 @@ final class RocksView implements View {
   /// that read them.
   @Override
   public Cursor scanUncached(Family family, byte[] from, Optional<byte[]> to) {
-    return new RocksCursor(store, family, new ReadOptions(reads).setFillCache(false), from, to);
+    return new RocksCursor(
+        store, family, new ReadOptions(readOptions).setFillCache(false), from, to);
   }
 
   @Override
@@ -53,9 +54,9 @@ final class RocksView implements View {
       return;
     }
     closed = true;
-    reads.close();
+    readOptions.close();
     store.db().releaseSnapshot(snapshot);
     snapshot.close();
-    store.users().leave();
+    store.users().release();
   }
 }

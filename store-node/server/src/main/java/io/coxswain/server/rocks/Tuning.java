@@ -22,27 +22,27 @@ final class Tuning {
   private final WriteBufferManager memtables;
   private final SstFileManager files;
   private final MemoryBudget budget;
-  private final boolean compacts;
+  private final boolean autoCompactions;
 
-  /// @param compacts whether automatic compactions are enabled when the store opens
+  /// @param autoCompactions whether automatic compactions are enabled when the store opens
   Tuning(
       Cache cache,
       WriteBufferManager memtables,
       SstFileManager files,
       MemoryBudget budget,
-      boolean compacts) {
+      boolean autoCompactions) {
     this.cache = cache;
     this.files = files;
     this.memtables = memtables;
     this.budget = budget;
-    this.compacts = compacts;
+    this.autoCompactions = autoCompactions;
   }
 
-  boolean compacts() {
-    return compacts;
+  boolean autoCompactions() {
+    return autoCompactions;
   }
 
-  DBOptions database() {
+  DBOptions databaseOptions() {
     return new DBOptions()
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
@@ -81,7 +81,7 @@ final class Tuning {
         : OPEN_FILES_MIN;
   }
 
-  ColumnFamilyOptions family(Family family) {
+  ColumnFamilyOptions familyOptions(Family family) {
     BlockBasedTableConfig table =
         new BlockBasedTableConfig()
             .setBlockCache(cache)
@@ -97,7 +97,7 @@ final class Tuning {
             .setTargetFileSizeBase(16L * MIB)
             .setMaxBytesForLevelBase(64L * MIB)
             .setMaxWriteBufferNumber(3)
-            .setDisableAutoCompactions(!compacts);
+            .setDisableAutoCompactions(!autoCompactions);
     long memtable =
         switch (family) {
           case HISTORY -> budget.memtableBytes() / 2;

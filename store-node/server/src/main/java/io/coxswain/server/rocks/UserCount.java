@@ -12,14 +12,14 @@ final class UserCount {
   private final AtomicInteger users = new AtomicInteger();
   private final CountDownLatch empty = new CountDownLatch(1);
 
-  void enter() {
+  void acquire() {
     if (users.incrementAndGet() < 0) {
-      leave();
+      release();
       throw new IllegalStateException("the state store is closed");
     }
   }
 
-  void leave() {
+  void release() {
     if (users.decrementAndGet() == CLOSING) {
       empty.countDown();
     }
@@ -29,11 +29,11 @@ final class UserCount {
   ///
   /// @return false if it was already closed
   boolean close() {
-    int inside = users.getAndUpdate(count -> count < 0 ? count : count + CLOSING);
-    if (inside < 0) {
+    int active = users.getAndUpdate(count -> count < 0 ? count : count + CLOSING);
+    if (active < 0) {
       return false;
     }
-    if (inside == 0) {
+    if (active == 0) {
       empty.countDown();
     }
     boolean interrupted = false;

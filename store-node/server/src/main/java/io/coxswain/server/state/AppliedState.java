@@ -59,7 +59,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   private final Timing configured;
   private final MemoryPlan memory;
   private final LongAdder ranges = new LongAdder();
-  private final StoreStats tally = new StoreStats();
+  private final StoreStats stats = new StoreStats();
   private volatile Open open;
   private volatile boolean replacing;
 
@@ -78,10 +78,10 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     this.opener = opener;
     this.neighbours = neighbours;
     this.configured = configured;
-    this.open = openFirst(directory);
+    this.open = openAtStartup(directory);
   }
 
-  private Open openFirst(String directory) {
+  private Open openAtStartup(String directory) {
     try {
       return open(directory);
     } catch (Disk.NoSpace full) {
@@ -100,7 +100,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
 
   private Open open(String directory) throws IOException {
     StateStore store = opener.open(directory);
-    MvccStore kv = MvccStore.open(store, tally, memory, LeaseRecords::reattach);
+    MvccStore kv = MvccStore.open(store, stats, memory, LeaseRecords::reattach);
     return new Open(store, kv, ReplicatedState.open(store, kv, neighbours, configured));
   }
 
@@ -109,15 +109,15 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     replacing = true;
     Open old = open;
     open = open(directory);
-    neighbours.watchers().restarted(open.kv.currentRevision());
-    old.kv.endScans();
+    neighbours.watchers().restartAt(open.kv.currentRevision());
+    old.kv.closeScans();
     old.store.close();
     replacing = false;
   }
 
   @Override
-  public AppliedMetadata standing() {
-    return open.state.standing();
+  public AppliedMetadata appliedMetadata() {
+    return open.state.appliedMetadata();
   }
 
   @Override
@@ -126,8 +126,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   @Override
-  public boolean tidy() {
-    return open.state.tidy();
+  public boolean runCompactionStep() {
+    return open.state.runCompactionStep();
   }
 
   @Override
@@ -153,13 +153,13 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   @Override
-  public long visitNanos(RangeQuery query, long nanosMax) {
-    return open.kv.visitNanos(query, nanosMax);
+  public long estimateVisitNanos(RangeQuery query, long nanosMax) {
+    return open.kv.estimateVisitNanos(query, nanosMax);
   }
 
   @Override
-  public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
-    return open.kv.visitSizes(behind, visitor);
+  public boolean visitSizes(@Nullable ByteString after, SizeVisitor visitor) {
+    return open.kv.visitSizes(after, visitor);
   }
 
   @Override
@@ -183,15 +183,15 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   public HashAnswer hash(long revision) {
-    WorkObserver.Timer timer = neighbours.work().hash();
-    HashAnswer answer = open.kv.hash(revision);
-    timer.ended(true);
-    return answer;
+    WorkObserver.Timer timer = neighbours.work().timeHash();
+    HashAnswer result = open.kv.hash(revision);
+    timer.stop(true);
+    return result;
   }
 
   /// See [MvccStore#scanStore]; any thread.
   public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
-    return ask(now -> now.kv.scanStore(reader));
+    return withState(current -> current.kv.scanStore(reader));
   }
 
   public CoordinationRecord coordination() {
@@ -204,8 +204,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
 
   /// Reads the role and the revision from one consistent view. Any thread.
   public StandbyStatus standbyStatus() throws IOException {
-    return ask(now -> {
-      try (StateStore.View view = now.store.view()) {
+    return withState(current -> {
+      try (StateStore.View view = current.store.view()) {
         return StandbyGate.status(
             StandbyGate.load(view),
             new HistoryExport(view).revision(),
@@ -219,8 +219,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
 
   /// Reads the position from one consistent view. Any thread.
   public Position position() throws IOException {
-    return ask(now -> {
-      try (StateStore.View view = now.store.view()) {
+    return withState(current -> {
+      try (StateStore.View view = current.store.view()) {
         AppliedMetadata applied = MetadataRecords.load(view, configured);
         return new Position(
             applied.index(), new HistoryExport(view).revision(), applied.features());
@@ -245,7 +245,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.kv.tenantSpace();
   }
 
-  public long leasesOf(Tenant tenant) {
+  public long leaseCount(Tenant tenant) {
     return neighbours.leases().countOf(tenant);
   }
 
@@ -254,7 +254,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   /// The number of range reads since the start, excluding those in write transactions.
-  public long ranges() {
+  public long rangeCount() {
     return ranges.sum();
   }
 
@@ -264,13 +264,15 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   /// The store's operation counters since the start.
-  public StoreStats tally() {
-    return tally;
+  public StoreStats stats() {
+    return stats;
   }
 
   /// The memory used by keys, leases, users and roles.
   public long indexBytes() {
-    return open.kv.indexBytes() + neighbours.leases().bytes() + open.state.auth().bytes();
+    return open.kv.indexBytes()
+        + neighbours.leases().memoryBytes()
+        + open.state.auth().memoryBytes();
   }
 
   /// The memory used by cached values, which can be read again from disk.
@@ -279,7 +281,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   public long keys() {
-    return open.kv.keys();
+    return open.kv.keyCount();
   }
 
   /// etcd's `dbSize`: a logical size that is the same on every member. It is never 0, because
@@ -289,69 +291,71 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   public long bytesOnDisk() {
-    return ask(now -> now.store.sizeBytes());
+    return withState(current -> current.store.sizeBytes());
   }
 
   /// Estimates the size of the deleted data that is still in the files. Returns 0 while a
   /// compaction is still deleting, and underestimates if values compress well.
   public long deletedBytes() {
-    return ask(now -> {
-      long inFiles = now.store.sizeBytes() - now.store.unflushedBytes();
-      return now.kv.isSwept() ? Math.max(0, inFiles - now.kv.publishedBytes()) : 0;
+    return withState(current -> {
+      long inFiles = current.store.sizeBytes() - current.store.unflushedBytes();
+      return current.kv.isCompactionFinished()
+          ? Math.max(0, inFiles - current.kv.publishedBytes())
+          : 0;
     });
   }
 
   /// An upper bound on the bytes that a flush would write.
   public long unflushedBytes() {
-    return ask(now -> now.store.unflushedBytes());
+    return withState(current -> current.store.unflushedBytes());
   }
 
   /// See [StateStore#allowCompactions(long)]; any thread.
   public void allowCompactions(long bytes) throws IOException {
-    act(store -> store.allowCompactions(bytes));
+    withStore(store -> store.allowCompactions(bytes));
   }
 
   /// See [StateStore#compact()]. Blocks; any thread.
   void compactFiles() throws IOException {
-    act(StateStore::compact);
+    withStore(StateStore::compact);
   }
 
   /// Makes everything applied before the call durable. Blocks; any thread.
   public void flush() throws IOException {
-    act(StateStore::flush);
+    withStore(StateStore::flush);
   }
 
   /// Copies the whole state to a new directory. Blocks; any thread.
   public void checkpoint(String directory) throws IOException {
-    act(store -> store.checkpoint(directory));
+    withStore(store -> store.checkpoint(directory));
   }
 
   private interface Act {
-    void on(StateStore store) throws IOException;
+    void run(StateStore store) throws IOException;
   }
 
-  private void act(Act act) throws IOException {
+  private void withStore(Act action) throws IOException {
     var _ =
-        this.<Open, IOException>ask(now -> {
-          act.on(now.store);
-          return now;
+        this.<Open, IOException>withState(current -> {
+          action.run(current.store);
+          return current;
         });
   }
 
   private interface Question<T, E extends Exception> {
-    T to(Open open) throws E;
+    T apply(Open open) throws E;
   }
 
   /// Runs a function on the current state. If a snapshot has just replaced and closed that state,
   /// retries on the new one.
   @SuppressWarnings("ReferenceEquality")
-  private <T, E extends Exception> T ask(Question<T, E> question) throws E {
+  private <T, E extends Exception> T withState(Question<T, E> function) throws E {
     while (true) {
-      Open now = open;
+      Open current = open;
       try {
-        return question.to(now);
+        return function.apply(current);
       } catch (IllegalStateException closed) {
-        if (now == open) {
+        if (current == open) {
           throw closed;
         }
       }
@@ -360,7 +364,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
 
   @Override
   public void close() throws IOException {
-    open.kv.endScans();
+    open.kv.closeScans();
     open.store.close();
   }
 }

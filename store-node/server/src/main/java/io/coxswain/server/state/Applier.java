@@ -25,10 +25,10 @@ public final class Applier implements Lane<ApplierEvent> {
   private static final long GROUP_BYTES_MAX = 4L << 20;
 
   /// Housekeeping starts when no entry has been applied for this long.
-  private static final long TIDY_PAUSE_NANOS = 10_000_000;
+  private static final long HOUSEKEEPING_IDLE_NANOS = 10_000_000;
 
   /// The pause between housekeeping steps, which is about as long as a step.
-  private static final long TIDY_STEP_PAUSE_NANOS = 1_000_000;
+  private static final long HOUSEKEEPING_PAUSE_NANOS = 1_000_000;
 
   private final StateMachine state;
   private final Clock clock;
@@ -42,12 +42,12 @@ public final class Applier implements Lane<ApplierEvent> {
   private long groupBytes;
   private long appliedTerm;
   private MemberList members;
-  private long tidyAtNanos = Long.MAX_VALUE;
+  private long housekeepingAtNanos = Long.MAX_VALUE;
 
   /// Observes the applier's progress. It is called on the apply lane and must not block.
   public interface Listener {
     /// Reports the new applied metadata, and the size of the entries applied since the last call.
-    void onApplied(AppliedMetadata standing, long bytes);
+    void onApplied(AppliedMetadata metadata, long bytes);
 
     /// Called when the member list changes.
     void onMembers(MemberList members);
@@ -67,27 +67,27 @@ public final class Applier implements Lane<ApplierEvent> {
     this.progress = progress;
     this.snapshots = snapshots;
     this.listener = listener;
-    this.members = state.standing().members();
-    this.appliedTerm = state.standing().term();
+    this.members = state.appliedMetadata().members();
+    this.appliedTerm = state.appliedMetadata().term();
   }
 
   @Override
   public void on(ApplierEvent event) {
     switch (event) {
-      case ApplierEvent.Committed(List<Entry> entries) -> entries.forEach(this::take);
+      case ApplierEvent.Committed(List<Entry> entries) -> entries.forEach(this::addToGroup);
       case ApplierEvent.Serve serve -> reads.add(serve);
       case ApplierEvent.Install(SnapshotMeta meta) -> {
         applyGroup();
         snapshots.begin(meta);
       }
-      case ApplierEvent.Checkpoint(String directory, CompletableFuture<AppliedMetadata> made) -> {
+      case ApplierEvent.Checkpoint(String directory, CompletableFuture<AppliedMetadata> result) -> {
         applyGroup();
-        snapshots.copy(directory, made);
+        snapshots.checkpoint(directory, result);
       }
       case ApplierEvent.Declined(Runnable discard) -> discard.run();
       case ApplierEvent.InstallLogged(SnapshotMeta meta) -> {
         snapshots.finish(meta);
-        afterChange(0);
+        reportApplied(0);
       }
     }
   }
@@ -100,15 +100,16 @@ public final class Applier implements Lane<ApplierEvent> {
 
   @Override
   public long nextDeadlineNanos() {
-    return tidyAtNanos;
+    return housekeepingAtNanos;
   }
 
   @Override
   public void onDeadline() {
-    tidyAtNanos = state.tidy() ? clock.nanoTime() + TIDY_STEP_PAUSE_NANOS : Long.MAX_VALUE;
+    housekeepingAtNanos =
+        state.runCompactionStep() ? clock.nanoTime() + HOUSEKEEPING_PAUSE_NANOS : Long.MAX_VALUE;
   }
 
-  private void take(Entry entry) {
+  private void addToGroup(Entry entry) {
     group.add(entry);
     groupBytes += entry.sizeBytes();
     if (group.size() >= GROUP_ENTRIES_MAX || groupBytes >= GROUP_BYTES_MAX) {
@@ -132,33 +133,33 @@ public final class Applier implements Lane<ApplierEvent> {
     for (Entry entry : entries) {
       bytes += entry.sizeBytes();
     }
-    tidyAtNanos = clock.nanoTime() + TIDY_PAUSE_NANOS;
+    housekeepingAtNanos = clock.nanoTime() + HOUSEKEEPING_IDLE_NANOS;
     // Notify the Raft core first. It limits unapplied entries, so this releases the next group.
-    afterChange(bytes);
+    reportApplied(bytes);
     applied.forEach(outcomes);
-    noteTerm(state.standing().term());
+    reportNewTerm(state.appliedMetadata().term());
     serveReads();
   }
 
-  private void noteTerm(long term) {
+  private void reportNewTerm(long term) {
     if (term > appliedTerm) {
       appliedTerm = term;
       progress.termApplied(term);
     }
   }
 
-  private void afterChange(long bytes) {
-    AppliedMetadata standing = state.standing();
-    progress.applied(standing.index());
-    listener.onApplied(standing, bytes);
-    if (!standing.members().equals(members)) {
-      members = standing.members();
+  private void reportApplied(long bytes) {
+    AppliedMetadata metadata = state.appliedMetadata();
+    progress.applied(metadata.index());
+    listener.onApplied(metadata, bytes);
+    if (!metadata.members().equals(members)) {
+      members = metadata.members();
       listener.onMembers(members);
     }
   }
 
   private void serveReads() {
-    long applied = state.standing().index();
+    long applied = state.appliedMetadata().index();
     while (!reads.isEmpty() && reads.element().index() <= applied) {
       reads.remove().readers().forEach(reader -> complete(reader));
     }

@@ -17,7 +17,7 @@ public final class ApplierDoor {
   }
 
   /// Returns false if the applier's mailbox rejects the event.
-  public boolean take(ApplierEvent event) {
+  public boolean offer(ApplierEvent event) {
     if (event instanceof ApplierEvent.Serve(long index, var readers)
         && index <= applied.getAsLong()) {
       for (CompletableFuture<Void> reader : readers) {

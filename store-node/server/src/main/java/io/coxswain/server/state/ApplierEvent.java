@@ -25,6 +25,6 @@ public sealed interface ApplierEvent {
   record Declined(Runnable discard) implements ApplierEvent {}
 
   /// Copies the state to a new directory. The future completes with the copy's applied metadata.
-  record Checkpoint(String directory, CompletableFuture<AppliedMetadata> made)
+  record Checkpoint(String directory, CompletableFuture<AppliedMetadata> result)
       implements ApplierEvent {}
 }

@@ -24,7 +24,7 @@ public final class DamagedSnapshots {
 
   private final SnapshotCheck check;
   private final LongFunction<CompletableFuture<Boolean>> stepDown;
-  private final AtomicLong found = new AtomicLong();
+  private final AtomicLong corruptCount = new AtomicLong();
 
   /// @param stepDown transfers leadership to a voter other than the given one, and returns whether
   ///     there was such a voter
@@ -34,32 +34,32 @@ public final class DamagedSnapshots {
   }
 
   /// The number of snapshots whose local copy was corrupt.
-  public long found() {
-    return found.get();
+  public long corruptCount() {
+    return corruptCount.get();
   }
 
   /// Verifies a snapshot that was rejected, and steps down if the local copy is corrupt.
   ///
   /// @param copy the directory of the snapshot that was sent
-  void refused(long by, String copy) {
+  void onRejected(long receiver, String copy) {
     try {
       check.verify(copy);
       LOG.atWarn()
-          .addKeyValue("member", MemberId.format(by))
+          .addKeyValue("member", MemberId.format(receiver))
           .log(
               "a member rejected a snapshot as corrupt, but the local copy is intact; check"
                   + " the receiver's disk");
     } catch (StateStore.Damaged damaged) {
-      found.incrementAndGet();
+      corruptCount.incrementAndGet();
       LOG.atError()
-          .addKeyValue("member", MemberId.format(by))
+          .addKeyValue("member", MemberId.format(receiver))
           .addKeyValue("reason", damaged.getMessage())
           .log(
               "this member's state store is corrupt, so its snapshots are unusable; remove"
                   + " the member and add a new one");
       var _ =
           stepDown
-              .apply(by)
+              .apply(receiver)
               .whenComplete((transferred, failure) -> {
                 if (failure != null) {
                   LOG.atWarn()
@@ -71,7 +71,7 @@ public final class DamagedSnapshots {
               });
     } catch (IOException unreadable) {
       LOG.atWarn()
-          .addKeyValue("member", MemberId.format(by))
+          .addKeyValue("member", MemberId.format(receiver))
           .addKeyValue("reason", unreadable.getMessage())
           .log("a member rejected a snapshot as corrupt, and the local copy cannot be checked");
     }

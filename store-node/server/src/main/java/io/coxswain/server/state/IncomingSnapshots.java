@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
 public final class IncomingSnapshots {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingSnapshots.class);
 
-  private final StateDirectory home;
+  private final StateDirectory stateDirectory;
   private final SnapshotCheck check;
 
   /// For each index, the offers that consensus has not declined. Offers of the same index share one directory.
   private final Multiset<Long> offers = HashMultiset.create();
 
-  public IncomingSnapshots(StateDirectory home, SnapshotCheck check) {
-    this.home = home;
+  public IncomingSnapshots(StateDirectory stateDirectory, SnapshotCheck check) {
+    this.stateDirectory = stateDirectory;
     this.check = check;
   }
 
@@ -31,7 +31,7 @@ public final class IncomingSnapshots {
   /// @param consensus receives an action that discards the snapshot, and returns whether it queued
   ///     the offer
   /// @throws IOException if the snapshot is rejected; [SnapshotDamaged] if its files are corrupt
-  public void take(
+  public void accept(
       Message.InstallSnapshot message,
       String directory,
       long appliedIndex,
@@ -42,11 +42,11 @@ public final class IncomingSnapshots {
       Runnable discard = () -> {};
       if (index <= appliedIndex) {
         // The member has already applied this index, so consensus only acknowledges the message.
-        home.discard(directory);
+        stateDirectory.discard(directory);
       } else {
         verify(directory);
         adopt(directory, index);
-        discard = () -> declined(index);
+        discard = () -> onDeclined(index);
       }
       if (!consensus.test(discard)) {
         discard.run();
@@ -63,21 +63,21 @@ public final class IncomingSnapshots {
   }
 
   private synchronized void adopt(String directory, long index) throws IOException {
-    if (!offers.contains(index) && home.holds(index)) {
+    if (!offers.contains(index) && stateDirectory.hasSnapshot(index)) {
       // The member started from that directory. An extra count protects it from deletion.
       offers.add(index);
     }
-    home.adopt(directory, index);
+    stateDirectory.adopt(directory, index);
     offers.add(index);
   }
 
-  private synchronized void declined(long index) {
+  private synchronized void onDeclined(long index) {
     if (offers.count(index) > 1) {
       offers.remove(index);
       return;
     }
     try {
-      home.withdraw(index);
+      stateDirectory.deleteAdopted(index);
       offers.remove(index);
     } catch (IOException failure) {
       LOG.atWarn()

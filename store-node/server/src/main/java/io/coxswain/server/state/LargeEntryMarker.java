@@ -30,7 +30,7 @@ public final class LargeEntryMarker implements LargeEntries {
   private final AtomicFile file;
 
   /// The index in the file; 0 if there is no file.
-  private long marked;
+  private long markedIndex;
 
   private boolean retrying;
 
@@ -42,14 +42,14 @@ public final class LargeEntryMarker implements LargeEntries {
 
   @Override
   public void started(Entry entry) {
-    if (!retrying && marked != entry.index()) {
+    if (!retrying && markedIndex != entry.index()) {
       write(entry, false);
     }
   }
 
   @Override
   public void finished() {
-    if (!retrying && marked != 0) {
+    if (!retrying && markedIndex != 0) {
       delete();
     }
   }
@@ -83,14 +83,14 @@ public final class LargeEntryMarker implements LargeEntries {
   /// Applies the entries before `index`, and returns whether all of them are applied.
   private static boolean applyBefore(
       long index, StateMachine state, LongFunction<List<Entry>> log) {
-    while (state.standing().index() + 1 < index) {
-      List<Entry> next = log.apply(state.standing().index() + 1);
+    while (state.appliedMetadata().index() + 1 < index) {
+      List<Entry> next = log.apply(state.appliedMetadata().index() + 1);
       if (next.isEmpty()) {
         return false;
       }
       var _ = state.apply(next.stream().filter(entry -> entry.index() < index).toList());
     }
-    return state.standing().index() + 1 == index;
+    return state.appliedMetadata().index() + 1 == index;
   }
 
   private void applyAlone(Entry entry, boolean failedAlone, StateMachine state) {
@@ -108,7 +108,7 @@ public final class LargeEntryMarker implements LargeEntries {
 
   private Optional<Mark> read() {
     try {
-      Matcher fields = FORMAT.matcher(file.exists() ? file.text() : "");
+      Matcher fields = FORMAT.matcher(file.exists() ? file.readText() : "");
       return fields.matches()
           ? Optional.of(
               new Mark(
@@ -124,7 +124,7 @@ public final class LargeEntryMarker implements LargeEntries {
   }
 
   private void write(Entry entry, boolean alone) {
-    marked = entry.index();
+    markedIndex = entry.index();
     try {
       file.replace(entry.index() + " " + entry.term() + (alone ? " alone" : ""));
     } catch (IOException failed) {
@@ -133,7 +133,7 @@ public final class LargeEntryMarker implements LargeEntries {
   }
 
   private void delete() {
-    marked = 0;
+    markedIndex = 0;
     try {
       file.delete();
     } catch (IOException failed) {

@@ -34,7 +34,7 @@ public final class LogHolds {
   }
 
   /// Renews or ends the receiver's hold. Called for every message sent to another member.
-  public void sent(Message message) {
+  public void onSent(Message message) {
     if (holds.isEmpty() || !(message instanceof Message.Append append)) {
       return;
     }
@@ -52,8 +52,8 @@ public final class LogHolds {
   /// The index after which the log is needed, or `Long.MAX_VALUE`.
   public long neededAfter() {
     long now = clock.nanoTime();
-    long patience = deadlines.snapshotSilence().toNanos();
-    holds.values().removeIf(hold -> now - hold.usedNanos.orElse(now) > patience);
+    long timeoutNanos = deadlines.snapshotIdleTimeout().toNanos();
+    holds.values().removeIf(hold -> now - hold.usedNanos.orElse(now) > timeoutNanos);
     return holds.values().stream().mapToLong(Hold::index).min().orElse(Long.MAX_VALUE);
   }
 }

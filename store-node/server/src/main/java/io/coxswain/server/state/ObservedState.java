@@ -9,23 +9,23 @@ import io.coxswain.server.world.Clock;
 import java.util.List;
 
 /// Wraps a state machine, and reports each applied group and its duration to an observer.
-public record ObservedState(StateMachine state, Clock clock, ApplyObserver witness)
+public record ObservedState(StateMachine state, Clock clock, ApplyObserver observer)
     implements StateMachine {
   @Override
-  public AppliedMetadata standing() {
-    return state.standing();
+  public AppliedMetadata appliedMetadata() {
+    return state.appliedMetadata();
   }
 
   @Override
   public List<Outcome> apply(List<Entry> group) {
     long start = clock.nanoTime();
     List<Outcome> outcomes = state.apply(group);
-    witness.applied(group.subList(0, outcomes.size()), outcomes, clock.nanoTime() - start);
+    observer.onApplied(group.subList(0, outcomes.size()), outcomes, clock.nanoTime() - start);
     return outcomes;
   }
 
   @Override
-  public boolean tidy() {
-    return state.tidy();
+  public boolean runCompactionStep() {
+    return state.runCompactionStep();
   }
 }

@@ -32,7 +32,7 @@ public final class OutgoingSnapshots {
   private final RaftProgress progress;
   private final AtomicLong checkpoints = new AtomicLong();
 
-  private final SnapshotPauses pauses;
+  private final SnapshotPauses backoff;
   private final LogHolds holds;
 
   /// The peers that are receiving a snapshot.
@@ -52,7 +52,7 @@ public final class OutgoingSnapshots {
     this.transport = transport;
     this.disk = disk;
     this.damage = damage;
-    this.pauses = new SnapshotPauses(clock);
+    this.backoff = new SnapshotPauses(clock);
     this.holds = holds;
     this.applier = applier;
     this.progress = progress;
@@ -64,8 +64,8 @@ public final class OutgoingSnapshots {
   /// snapshot that is still in transit. It is notified when that transfer ends, because the
   /// snapshot is valid in any term.
   public void send(Ready.SnapshotRequest request) {
-    if (!pauses.areOver(request.to())) {
-      progress.sent(request.to(), false);
+    if (!backoff.allowsAttempt(request.to())) {
+      progress.snapshotSent(request.to(), false);
       return;
     }
     if (!receiving.add(request.to())) {
@@ -73,44 +73,45 @@ public final class OutgoingSnapshots {
     }
     holds.transferBegan(request.to(), request.minimumIndex());
     String directory = "%s/%016x".formatted(DataLayout.OUTGOING, checkpoints.incrementAndGet());
-    CompletableFuture<AppliedMetadata> made = new CompletableFuture<>();
+    CompletableFuture<AppliedMetadata> checkpoint = new CompletableFuture<>();
     var _ =
-        made.thenCompose(standing -> transfer(request, directory, standing))
-            .whenComplete((_, failure) -> sent(request.to(), directory, failure));
-    if (!applier.offer(new ApplierEvent.Checkpoint(directory, made))) {
-      made.completeExceptionally(new IOException("the applier is not accepting work"));
+        checkpoint
+            .thenCompose(metadata -> transfer(request, directory, metadata))
+            .whenComplete((_, failure) -> onTransferEnded(request.to(), directory, failure));
+    if (!applier.offer(new ApplierEvent.Checkpoint(directory, checkpoint))) {
+      checkpoint.completeExceptionally(new IOException("the applier is not accepting work"));
     }
   }
 
   private CompletableFuture<Void> transfer(
-      Ready.SnapshotRequest request, String directory, AppliedMetadata standing) {
-    if (standing.index() < request.minimumIndex()) {
+      Ready.SnapshotRequest request, String directory, AppliedMetadata metadata) {
+    if (metadata.index() < request.minimumIndex()) {
       return CompletableFuture.failedFuture(
-          new IOException("the state store has only reached entry " + standing.index()));
+          new IOException("the state store has only reached entry " + metadata.index()));
     }
     SnapshotMeta meta =
-        new SnapshotMeta(standing.index(), standing.term(), standing.conf(), standing.timing());
+        new SnapshotMeta(metadata.index(), metadata.term(), metadata.conf(), metadata.timing());
     return transport.sendSnapshot(
         new Message.InstallSnapshot(memberId, request.to(), request.term(), meta), directory);
   }
 
-  private void sent(long to, String directory, @Nullable Throwable failure) {
+  private void onTransferEnded(long to, String directory, @Nullable Throwable failure) {
     if (failure == null) {
-      pauses.succeeded(to);
+      backoff.recordSuccess(to);
     } else {
-      pauses.failed(to);
+      backoff.recordFailure(to);
     }
     holds.transferEnded(to, failure == null);
     receiving.remove(to);
-    progress.sent(to, failure == null);
+    progress.snapshotSent(to, failure == null);
     var line = LOG.atInfo().addKeyValue("member", Long.toHexString(to));
     if (failure == null) {
       line.log("a snapshot was sent");
     } else {
       line.addKeyValue("reason", failure.getMessage()).log("a snapshot could not be sent");
     }
-    if (failure != null && Causes.of(failure) instanceof SnapshotDamaged) {
-      damage.refused(to, directory);
+    if (failure != null && Causes.unwrap(failure) instanceof SnapshotDamaged) {
+      damage.onRejected(to, directory);
     }
     try {
       disk.delete(directory);

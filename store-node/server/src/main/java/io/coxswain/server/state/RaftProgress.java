@@ -12,10 +12,10 @@ public interface RaftProgress {
   void termApplied(long term);
 
   /// A snapshot has replaced the state.
-  void installed(SnapshotMeta meta);
+  void snapshotInstalled(SnapshotMeta meta);
 
   /// The transfer of a snapshot to another member has ended.
   ///
   /// @param complete whether all of it arrived
-  void sent(long member, boolean complete);
+  void snapshotSent(long member, boolean complete);
 }

@@ -21,25 +21,25 @@ import org.slf4j.LoggerFactory;
 /// 3. The new state is opened, and consensus is notified and resumes after the snapshot's index.
 ///
 /// A crash leaves either the old state with the old WAL, or a WAL that records the snapshot. In the
-/// second case, the next start completes the installation ([StateDirectory#current(long)]).
+/// second case, the next start completes the installation ([StateDirectory#recoverCurrent(long)]).
 ///
 /// Consensus accepts no entries until it is notified, so the member exits if a lane rejects a step.
 public final class SnapshotInstaller {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstaller.class);
 
-  private final StateDirectory home;
+  private final StateDirectory stateDirectory;
   private final AppliedState state;
   private final Mailbox<LogCommand> log;
   private final Mailbox<ApplierEvent> applier;
   private final RaftProgress progress;
 
   public SnapshotInstaller(
-      StateDirectory home,
+      StateDirectory stateDirectory,
       AppliedState state,
       Mailbox<LogCommand> log,
       Mailbox<ApplierEvent> applier,
       RaftProgress progress) {
-    this.home = home;
+    this.stateDirectory = stateDirectory;
     this.state = state;
     this.log = log;
     this.applier = applier;
@@ -48,12 +48,12 @@ public final class SnapshotInstaller {
 
   /// Copies the current state to a new directory, and completes the future with its applied
   /// metadata. Blocks.
-  void copy(String directory, CompletableFuture<AppliedMetadata> made) {
+  void checkpoint(String directory, CompletableFuture<AppliedMetadata> result) {
     try {
       state.checkpoint(directory);
-      made.complete(state.standing());
+      result.complete(state.appliedMetadata());
     } catch (IOException failed) {
-      made.completeExceptionally(failed);
+      result.completeExceptionally(failed);
     }
   }
 
@@ -61,21 +61,22 @@ public final class SnapshotInstaller {
   public void begin(SnapshotMeta meta) {
     LogSnapshot snapshot =
         new LogSnapshot(meta.index(), meta.term(), meta.conf().voters(), meta.conf().learners());
-    LaneStuck.require(
-        log.offer(new LogCommand.Install(snapshot, () -> logged(meta))), "the WAL writer");
+    LaneStuck.requireAccepted(
+        log.offer(new LogCommand.Install(snapshot, () -> onLogged(meta))), "the WAL writer");
   }
 
   /// Runs on the WAL writer's lane.
-  private void logged(SnapshotMeta meta) {
-    LaneStuck.require(applier.offerUrgent(new ApplierEvent.InstallLogged(meta)), "the applier");
+  private void onLogged(SnapshotMeta meta) {
+    LaneStuck.requireAccepted(
+        applier.offerUrgent(new ApplierEvent.InstallLogged(meta)), "the applier");
   }
 
   /// Runs steps 2 and 3.
   public void finish(SnapshotMeta meta) {
     try {
-      home.switchTo(meta.index());
-      state.replace(home.directoryOf(meta.index()));
-      home.deleteBefore(meta.index());
+      stateDirectory.switchTo(meta.index());
+      state.replace(stateDirectory.directoryOf(meta.index()));
+      stateDirectory.deleteBefore(meta.index());
     } catch (IOException failed) {
       throw new StoreFault(
           FaultCode.STATE_WRITE_FAILED,
@@ -85,16 +86,16 @@ public final class SnapshotInstaller {
               + " installing the snapshot.",
           failed);
     }
-    AppliedMetadata standing = state.standing();
-    if (standing.index() != meta.index()) {
+    AppliedMetadata metadata = state.appliedMetadata();
+    if (metadata.index() != meta.index()) {
       throw new IllegalStateException(
           "the snapshot at entry %d holds a state at entry %d"
-              .formatted(meta.index(), standing.index()));
+              .formatted(meta.index(), metadata.index()));
     }
     LOG.atInfo()
         .addKeyValue("index", meta.index())
         .addKeyValue("term", meta.term())
         .log("installed a snapshot");
-    progress.installed(meta);
+    progress.snapshotInstalled(meta);
   }
 }

@@ -28,18 +28,18 @@ final class SnapshotPauses {
   }
 
   /// Whether another snapshot may be made for `member`.
-  boolean areOver(long member) {
+  boolean allowsAttempt(long member) {
     Pause pause = pauses.get(member);
     return pause == null
         || clock.nanoTime() - pause.sinceNanos >= BACKOFF.after(pause.failures).toNanos();
   }
 
-  void failed(long member) {
+  void recordFailure(long member) {
     long now = clock.nanoTime();
     pauses.merge(member, new Pause(now, 1), (before, _) -> new Pause(now, before.failures + 1));
   }
 
-  void succeeded(long member) {
+  void recordSuccess(long member) {
     pauses.remove(member);
   }
 }

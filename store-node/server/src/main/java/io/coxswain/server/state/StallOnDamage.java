@@ -42,8 +42,8 @@ public final class StallOnDamage<E> implements Lane<E> {
   }
 
   @Override
-  public boolean admitsGuests() {
-    return lane.admitsGuests();
+  public boolean runsOnCallerThread() {
+    return lane.runsOnCallerThread();
   }
 
   private void run(Runnable step) {
@@ -53,7 +53,7 @@ public final class StallOnDamage<E> implements Lane<E> {
     try {
       step.run();
     } catch (UncheckedIOException failure) {
-      StateStore.Damaged damage = StateStore.Damaged.in(failure).orElseThrow(() -> failure);
+      StateStore.Damaged damage = StateStore.Damaged.findIn(failure).orElseThrow(() -> failure);
       stalled = true;
       LOG.atError()
           .addKeyValue("reason", damage.getMessage())

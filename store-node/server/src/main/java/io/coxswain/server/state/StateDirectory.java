@@ -42,17 +42,17 @@ public final class StateDirectory {
   /// crashed after the WAL recorded the snapshot.
   ///
   /// @param loggedIndex the index of the snapshot after which the WAL continues
-  public String current(long loggedIndex) throws IOException {
+  public String recoverCurrent(long loggedIndex) throws IOException {
     disk.createDirectories(DataLayout.STATE);
     disk.syncDirectory(
         DataLayout.MEMBER); // Or a crash could lose the state after the WAL is truncated.
     if (loggedIndex > 0 && disk.exists(directoryOf(loggedIndex))) {
-      finish(loggedIndex);
+      finishInstall(loggedIndex);
     }
     if (!exists()) {
-      point(FIRST);
+      writePointer(FIRST);
     }
-    String name = read();
+    String name = readPointer();
     for (String other : disk.list(DataLayout.STATE)) {
       if (NAME.matcher(other).matches() && !other.equals(name)) {
         disk.delete(DataLayout.STATE + "/" + other);
@@ -63,11 +63,11 @@ public final class StateDirectory {
 
   /// The directory that holds the state, if there is one. Changes nothing.
   public Optional<String> find() throws IOException {
-    return exists() ? Optional.of(DataLayout.STATE + "/" + read()) : Optional.empty();
+    return exists() ? Optional.of(DataLayout.STATE + "/" + readPointer()) : Optional.empty();
   }
 
-  private void finish(long loggedIndex) throws IOException {
-    if (!exists() || !read().equals(nameOf(loggedIndex))) {
+  private void finishInstall(long loggedIndex) throws IOException {
+    if (!exists() || !readPointer().equals(nameOf(loggedIndex))) {
       LOG.atInfo()
           .addKeyValue("index", loggedIndex)
           .log("completed an interrupted snapshot installation");
@@ -81,18 +81,18 @@ public final class StateDirectory {
     return DataLayout.STATE + "/" + nameOf(index);
   }
 
-  boolean holds(long index) throws IOException {
+  boolean hasSnapshot(long index) throws IOException {
     return disk.exists(directoryOf(index));
   }
 
   /// Moves a complete, durable snapshot to the directory for its index. If that directory exists,
   /// it has the same contents, so the new copy is deleted.
   public void adopt(String directory, long index) throws IOException {
-    String own = directoryOf(index);
-    if (disk.exists(own)) {
+    String target = directoryOf(index);
+    if (disk.exists(target)) {
       disk.delete(directory);
     } else {
-      disk.rename(moveNextToState(directory), own);
+      disk.rename(moveNextToState(directory), target);
       disk.syncDirectory(DataLayout.STATE);
     }
   }
@@ -127,8 +127,8 @@ public final class StateDirectory {
 
   /// Deletes an adopted snapshot that was not installed. The directory is renamed first, so that
   /// [#adopt] never finds a partly deleted one.
-  void withdraw(long index) throws IOException {
-    if (holds(index)) {
+  void deleteAdopted(long index) throws IOException {
+    if (hasSnapshot(index)) {
       disk.delete(WITHDRAWN);
       disk.rename(directoryOf(index), WITHDRAWN);
       disk.syncDirectory(DataLayout.STATE);
@@ -148,19 +148,19 @@ public final class StateDirectory {
 
   /// Durably makes [#directoryOf(long)] the current state directory.
   void switchTo(long index) throws IOException {
-    point(nameOf(index));
+    writePointer(nameOf(index));
   }
 
   private static String nameOf(long index) {
     return "%016x".formatted(index);
   }
 
-  private void point(String name) throws IOException {
+  private void writePointer(String name) throws IOException {
     pointer.replace(name);
   }
 
-  private String read() throws IOException {
-    String name = pointer.text();
+  private String readPointer() throws IOException {
+    String name = pointer.readText();
     if (!NAME.matcher(name).matches()) {
       throw new IOException(pointer + " does not name a state directory: " + name);
     }

@@ -22,7 +22,7 @@ public final class StateFaults {
   }
 
   static StoreFault cannotOpen(String directory, Exception failure) {
-    return StateStore.Damaged.in(failure)
+    return StateStore.Damaged.findIn(failure)
         .map(StateFaults::damaged)
         .orElseGet(() ->
             new StoreFault(

@@ -38,13 +38,13 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   /// The events of this lane.
   public sealed interface Task {
     /// Makes the state durable at least up to the given index, and then releases the WAL before it.
-    record Flush(AppliedMetadata standing) implements Task {}
+    record Flush(AppliedMetadata metadata) implements Task {}
 
     /// Rewrites the state's files to reclaim the space of deleted data.
     record CompactFiles() implements Task {}
 
     /// Hash the history.
-    record Hash(long revision, CompletableFuture<HashAnswer> answer) implements Task {}
+    record Hash(long revision, CompletableFuture<HashAnswer> result) implements Task {}
   }
 
   /// Limits the entries that stay in the Raft log although the flushed state covers them.
@@ -65,9 +65,9 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   /// Returns a [Hashes] that computes its hashes on this lane.
   public static Hashes hashes(Mailbox<Task> flusher) {
     return revision -> {
-      CompletableFuture<HashAnswer> answer = new CompletableFuture<>();
-      return flusher.offer(new Task.Hash(revision, answer))
-          ? answer
+      CompletableFuture<HashAnswer> result = new CompletableFuture<>();
+      return flusher.offer(new Task.Hash(revision, result))
+          ? result
           : CompletableFuture.failedFuture(new RequestFailed(WireError.TOO_MANY_REQUESTS));
     };
   }
@@ -75,24 +75,24 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   @Override
   public void on(Task task) {
     switch (task) {
-      case Task.Flush(AppliedMetadata standing) -> flush(standing);
+      case Task.Flush(AppliedMetadata metadata) -> flush(metadata);
       case Task.CompactFiles() -> compactFiles();
-      case Task.Hash(long revision, CompletableFuture<HashAnswer> answer) -> hash(revision, answer);
+      case Task.Hash(long revision, CompletableFuture<HashAnswer> result) -> hash(revision, result);
     }
   }
 
   /// Flushes the state and releases the WAL up to the index that was applied when the flush was
   /// requested. The flush is postponed if disk space is short, because RocksDB rejects all writes
   /// after a failed flush and the member would exit.
-  private void flush(AppliedMetadata standing) {
+  private void flush(AppliedMetadata metadata) {
     long heldAfter;
     try {
-      if (!disk.hasRoomFor(state.unflushedBytes())) {
+      if (!disk.hasSpaceFor(state.unflushedBytes())) {
         LOG.warn("postponed flushing the state store because there is not enough disk space");
         return;
       }
       state.flush();
-      heldAfter = heldAfter(standing.index());
+      heldAfter = retainAfterIndex(metadata.index());
     } catch (IOException failed) {
       throw new StoreFault(
           FaultCode.STATE_WRITE_FAILED,
@@ -102,24 +102,24 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
               + " the WAL holds the entries that were not flushed.",
           failed);
     }
-    ConfState conf = standing.conf();
+    ConfState conf = metadata.conf();
     log.offer(
         new LogCommand.Release(
-            new LogSnapshot(standing.index(), standing.term(), conf.voters(), conf.learners()),
+            new LogSnapshot(metadata.index(), metadata.term(), conf.voters(), conf.learners()),
             retention.catchUpEntries(),
             heldAfter));
     LOG.atDebug()
-        .addKeyValue("index", standing.index())
+        .addKeyValue("index", metadata.index())
         .log("flushed the state store and released the WAL");
   }
 
-  private long heldAfter(long applied) throws IOException {
+  private long retainAfterIndex(long applied) throws IOException {
     long needed = retention.neededAfter().getAsLong();
     if (needed >= applied) {
       return Long.MAX_VALUE;
     }
     boolean fitsMemory = applied - needed <= retention.heldEntriesMax();
-    if (fitsMemory && disk.hasRoomFor(Math.min(HOLD_FREE_BYTES, disk.capacityBytes() / 4))) {
+    if (fitsMemory && disk.hasSpaceFor(Math.min(HOLD_FREE_BYTES, disk.capacityBytes() / 4))) {
       return needed;
     }
     LOG.atWarn()
@@ -134,7 +134,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
       long before = state.bytesOnDisk();
       // A request queued during the previous compaction has little left to reclaim.
       boolean done = state.deletedBytes() < before / 100;
-      if (!done && disk.hasRoomFor(state.unflushedBytes())) {
+      if (!done && disk.hasSpaceFor(state.unflushedBytes())) {
         state.compactFiles();
         LOG.atInfo()
             .addKeyValue("bytes-before", before)
@@ -149,15 +149,15 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     }
   }
 
-  private void hash(long revision, CompletableFuture<HashAnswer> answer) {
+  private void hash(long revision, CompletableFuture<HashAnswer> result) {
     try {
-      answer.complete(state.hash(revision));
+      result.complete(state.hash(revision));
     } catch (KvReads.RevisionCompacted compacted) {
-      answer.completeExceptionally(new RequestFailed(WireError.COMPACTED));
+      result.completeExceptionally(new RequestFailed(WireError.COMPACTED));
     } catch (KvReads.RevisionInFuture future) {
-      answer.completeExceptionally(new RequestFailed(WireError.FUTURE_REV));
+      result.completeExceptionally(new RequestFailed(WireError.FUTURE_REV));
     } catch (UncheckedIOException unreadable) {
-      answer.completeExceptionally(unreadable);
+      result.completeExceptionally(unreadable);
     }
   }
 }

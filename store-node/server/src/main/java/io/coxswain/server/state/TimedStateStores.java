@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// Opens state stores that measure their commit latency, because a stalled store delays all of the
 /// member's writes.
 ///
-/// @param witness called on the thread that ran the operation
-public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness witness)
+/// @param observer called on the thread that ran the operation
+public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness observer)
     implements StateStore.Opener {
 
   @Override
   public StateStore open(String directory) throws IOException {
-    return new Timed(stores.open(directory), clock, witness);
+    return new Timed(stores.open(directory), clock, observer);
   }
 
   @Override
@@ -32,12 +32,12 @@ public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness wi
   /// @param openViews the number of open views
   public record Witness(LongConsumer commitNanos, LongConsumer copyNanos, AtomicLong openViews) {}
 
-  private record Timed(StateStore store, Clock clock, Witness witness) implements StateStore {
+  private record Timed(StateStore store, Clock clock, Witness observer) implements StateStore {
     @Override
     public void write(Batch batch) throws IOException {
       long start = clock.nanoTime();
       store.write(batch);
-      witness.commitNanos.accept(clock.nanoTime() - start);
+      observer.commitNanos.accept(clock.nanoTime() - start);
     }
 
     @Override
@@ -52,7 +52,7 @@ public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness wi
 
     @Override
     public View view() {
-      return new CountedView(store.view(), witness.openViews);
+      return new CountedView(store.view(), observer.openViews);
     }
 
     @Override
@@ -64,7 +64,7 @@ public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness wi
     public void checkpoint(String directory) throws IOException {
       long start = clock.nanoTime();
       store.checkpoint(directory);
-      witness.copyNanos.accept(clock.nanoTime() - start);
+      observer.copyNanos.accept(clock.nanoTime() - start);
     }
 
     @Override

@@ -33,8 +33,8 @@ public final class CampaignLog {
   /// The last known leader. The field below is the trigger to record if a campaign starts next.
   private long leader;
 
-  private Trigger next = Trigger.RESTART;
-  private @Nullable Trigger running;
+  private Trigger nextTrigger = Trigger.RESTART;
+  private @Nullable Trigger currentTrigger;
   private long beatTerm;
   private long beatNanos;
   private volatile Share worst = new Share(0, 0);
@@ -51,15 +51,15 @@ public final class CampaignLog {
   /// Called after the Raft core has processed `input`.
   public void onInput(Input input, long nowNanos) {
     if (input instanceof Input.PeerGone(long peer) && peer == leader) {
-      next = Trigger.KILLED;
+      nextTrigger = Trigger.KILLED;
     } else if (input instanceof Input.Receive(Message.TimeoutNow order) && order.from() == leader) {
-      next = Trigger.HAND_OVER;
+      nextTrigger = Trigger.HAND_OVER;
     } else if (input instanceof Input.Receive(Message.Heartbeat beat)) {
-      if (next == Trigger.KILLED && beat.from() == leader) {
-        next = Trigger.SILENT; // The leader is alive, so a proxy refused the connection.
+      if (nextTrigger == Trigger.KILLED && beat.from() == leader) {
+        nextTrigger = Trigger.SILENT; // The leader is alive, so a proxy refused the connection.
       }
       double share = (double) (nowNanos - beatNanos) / beat.timing().electionNanos();
-      if (beat.term() == beatTerm && share > timerShare(nowNanos)) {
+      if (beat.term() == beatTerm && share > electionTimerUsage(nowNanos)) {
         worst = new Share(nowNanos, share);
       }
       beatTerm = beat.term();
@@ -69,31 +69,31 @@ public final class CampaignLog {
 
   /// Called when the role, term or leader changes.
   public void onRole(Ready.RoleChange change, long nowNanos) {
-    if (running == null && change.role() != RoleKind.FOLLOWER) {
+    if (currentTrigger == null && change.role() != RoleKind.FOLLOWER) {
       boolean paused =
-          next == Trigger.SILENT
+          nextTrigger == Trigger.SILENT
               && 2 * pausedNanos.applyAsLong(beatNanos, nowNanos) > nowNanos - beatNanos;
-      running = paused ? Trigger.OWN_PAUSE : next;
+      currentTrigger = paused ? Trigger.OWN_PAUSE : nextTrigger;
     }
     if (change.leader() == MemberId.NONE) {
       return;
     }
-    if (running != null) {
-      end(
+    if (currentTrigger != null) {
+      recordCampaign(
           Campaign.newBuilder()
-              .setTrigger(running)
+              .setTrigger(currentTrigger)
               .setPreviousLeaderId(leader)
               .setLeaderId(change.leader())
               .setTerm(change.term())
               .build(),
           nowNanos);
     }
-    running = null;
+    currentTrigger = null;
     leader = change.leader();
-    next = change.role() == RoleKind.LEADER ? Trigger.LOST_QUORUM : Trigger.SILENT;
+    nextTrigger = change.role() == RoleKind.LEADER ? Trigger.LOST_QUORUM : Trigger.SILENT;
   }
 
-  private synchronized void end(Campaign campaign, long nowNanos) {
+  private synchronized void recordCampaign(Campaign campaign, long nowNanos) {
     if (ended.size() == CAMPAIGNS_MAX) {
       ended.removeFirst();
     }
@@ -125,7 +125,7 @@ public final class CampaignLog {
 
   /// The longest recent gap between two heartbeats, as a fraction of the election timeout. A peak
   /// is reported for 10 s.
-  public double timerShare(long nowNanos) {
+  public double electionTimerUsage(long nowNanos) {
     Share seen = worst;
     return nowNanos - seen.atNanos < SHARE_NANOS ? seen.ofTimer : 0;
   }

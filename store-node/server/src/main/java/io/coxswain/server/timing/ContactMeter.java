@@ -16,10 +16,10 @@ public final class ContactMeter {
   private final StallLog stalls;
 
   /// The expected gap when no response is late.
-  private volatile long usualNanos = TimingFloor.ELECTION_NANOS_MAX;
+  private volatile long expectedGapNanos = TimingFloor.ELECTION_NANOS_MAX;
 
   /// The largest gap since it last shrank; 0 while this member does not lead.
-  private volatile long rising;
+  private volatile long currentGapNanos;
 
   ContactMeter(Clock clock, StallLog stalls) {
     this.clock = clock;
@@ -31,27 +31,27 @@ public final class ContactMeter {
   /// no peak is missed.
   public void observe(long gapNanos) {
     long now = clock.nanoTime();
-    if (gapNanos < rising) {
-      delays.record(now, settling ? 0 : rising - usualNanos);
-      stalls.onGapEnded(now, rising - usualNanos);
-      peaks.record(rising);
+    if (gapNanos < currentGapNanos) {
+      delays.record(now, settling ? 0 : currentGapNanos - expectedGapNanos);
+      stalls.onGapEnded(now, currentGapNanos - expectedGapNanos);
+      peaks.record(currentGapNanos);
     }
-    stalls.onContact(now, gapNanos - usualNanos);
-    rising = gapNanos;
+    stalls.onContact(now, gapNanos - expectedGapNanos);
+    currentGapNanos = gapNanos;
   }
 
   /// Records the final gap when this member loses leadership. It counts as a peak but not as a
   /// delay, because no timeout would have helped against a lost quorum.
-  public void ended() {
-    if (rising > 0) {
-      peaks.record(rising);
-      rising = 0;
+  public void onLeadershipLost() {
+    if (currentGapNanos > 0) {
+      peaks.record(currentGapNanos);
+      currentGapNanos = 0;
     }
   }
 
   /// The gap when it was last observed; 0 while this member does not lead.
-  public long nowNanos() {
-    return rising;
+  public long currentGapNanos() {
+    return currentGapNanos;
   }
 
   /// The distribution of the gap's peaks in the last hour, across all terms that this member led.
@@ -60,13 +60,13 @@ public final class ContactMeter {
   }
 
   /// Sets whether a voter is starting or catching up. The gaps of that time are left out of [#delays].
-  public void settling(boolean anyVoter) {
+  public void setSettling(boolean anyVoter) {
     settling = anyVoter;
   }
 
   /// Sets the expected gap: one heartbeat interval plus one round trip.
-  public void expect(long nanos) {
-    usualNanos = nanos;
+  public void setExpectedGap(long nanos) {
+    expectedGapNanos = nanos;
   }
 
   /// The amounts by which the last hour's gaps exceeded the expected gap. Subtracting it keeps a

@@ -42,7 +42,7 @@ public final class Deadlines {
   private static final Duration HOST = Duration.ofSeconds(5);
 
   private static final Duration CONNECT_MIN = ROUND_TRIP_MAX.plusSeconds(1);
-  private static final Duration SNAPSHOT_SILENCE_MIN = Duration.ofSeconds(30);
+  private static final Duration SNAPSHOT_IDLE_MIN = Duration.ofSeconds(30);
   private static final Duration SLOW_READ_MIN = Duration.ofMillis(500);
   private static final Duration REVOCATION_RETRY_MIN = Duration.ofSeconds(3);
   private static final Duration PROGRESS_MARGIN = Duration.ofMillis(500);
@@ -67,12 +67,12 @@ public final class Deadlines {
     this.election = election;
   }
 
-  public void follow(long electionNanos) {
+  public void setElectionTimeout(long electionNanos) {
     election = Duration.ofNanos(electionNanos);
   }
 
   /// Replaces the measured round trips.
-  public void measured(RaftStatus status, List<LinkTelemetry> links) {
+  public void updateRoundTrips(RaftStatus status, List<LinkTelemetry> links) {
     roundTrips =
         links.stream()
             .collect(
@@ -87,12 +87,12 @@ public final class Deadlines {
   /// The timeout of a client request. As in etcd, it is 5 s plus two election timeouts, unless the
   /// round-trip time requires more.
   public Duration request() {
-    return HOST.plus(max(election, usualRequest()).multipliedBy(2));
+    return HOST.plus(max(election, expectedRequestLatency()).multipliedBy(2));
   }
 
   /// A read index request counts as slow after this time. It is not abandoned.
   public Duration slowRead() {
-    return SLOW_READ_MIN.plus(usualRequest());
+    return SLOW_READ_MIN.plus(expectedRequestLatency());
   }
 
   /// The timeout of a request to one member. It allows for a new connection and for one heartbeat
@@ -103,12 +103,12 @@ public final class Deadlines {
 
   /// The leader proposes the revocation of an expired lease again after this time.
   public Duration revocationRetry() {
-    return max(REVOCATION_RETRY_MIN, election).plus(usualRequest());
+    return max(REVOCATION_RETRY_MIN, election).plus(expectedRequestLatency());
   }
 
   /// A link that delivers nothing for this long is broken, and a member that makes no progress for this long while the others do is sick.
   public Duration progress() {
-    return max(max(election, usualRequest()), PROGRESS_MARGIN).plus(PROGRESS_MARGIN);
+    return max(max(election, expectedRequestLatency()), PROGRESS_MARGIN).plus(PROGRESS_MARGIN);
   }
 
   /// The timeout of a probe that fills several packets.
@@ -120,12 +120,12 @@ public final class Deadlines {
 
   /// The timeout of the TCP handshake.
   public Duration connect() {
-    return max(CONNECT_MIN, silence());
+    return max(CONNECT_MIN, redialTimeout());
   }
 
   /// A connection is dialled again when a response is this much later than its last round trip. Half an election timeout leaves the other half
   /// for the new connection.
-  public Duration silence() {
+  public Duration redialTimeout() {
     return max(HOST, election.dividedBy(2));
   }
 
@@ -135,13 +135,13 @@ public final class Deadlines {
   }
 
   /// A snapshot transfer is abandoned when it makes no progress for this long.
-  public Duration snapshotSilence() {
-    return max(SNAPSHOT_SILENCE_MIN, election);
+  public Duration snapshotIdleTimeout() {
+    return max(SNAPSHOT_IDLE_MIN, election);
   }
 
   /// After the last chunk, the receiver reads the whole snapshot to verify it before it responds.
   public Duration snapshotCheck(long bytes) {
-    return snapshotSilence().plusSeconds(bytes / READ_BYTES_PER_SECOND_MIN);
+    return snapshotIdleTimeout().plusSeconds(bytes / READ_BYTES_PER_SECOND_MIN);
   }
 
   /// The timeout of a request for the hash of a member's data.
@@ -153,7 +153,7 @@ public final class Deadlines {
 
   /// A stopping leader waits this long for its successor, which must catch up, win the election and send a heartbeat.
   public Duration leaderTransferAtStop() {
-    return LEADER_TRANSFER_MIN.plus(usualRequest());
+    return LEADER_TRANSFER_MIN.plus(expectedRequestLatency());
   }
 
   /// How long a stopping member waits for in-flight requests.
@@ -161,10 +161,10 @@ public final class Deadlines {
   /// @param ownRemoval whether a client may be waiting here for the response to this member's
   ///     removal. The wait is longer then, because nothing depends on a quick exit.
   public Duration drain(boolean ownRemoval) {
-    return ownRemoval ? HOST : DRAIN_MIN.plus(usualRequest());
+    return ownRemoval ? HOST : DRAIN_MIN.plus(expectedRequestLatency());
   }
 
-  private Duration usualRequest() {
+  private Duration expectedRequestLatency() {
     return requestRoundTrip.multipliedBy(REQUEST_ROUND_TRIPS);
   }
 

@@ -43,27 +43,27 @@ public final class DiskMeter {
   public DiskMeter(Clock clock) {
     this.persistedNanos = clock.nanoTime();
     this.clock = clock;
-    this.lastMinute = ofAMinute(clock);
+    this.lastMinute = oneMinuteHistogram(clock);
     this.sinceSettling = SlidingHistogram.ofAnHour(clock);
     this.syncs = SlidingHistogram.ofAnHour(clock);
   }
 
-  private static SlidingHistogram ofAMinute(Clock clock) {
+  private static SlidingHistogram oneMinuteHistogram(Clock clock) {
     return new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
   }
 
   /// Sets whether the member is starting or catching up. Slow fsyncs from that period are discarded
   /// afterwards, like the pauses that may explain them.
-  void settling(boolean settling) {
+  void setSettling(boolean settling) {
     if (stalls.isSettling() && !settling) {
-      lastMinute = ofAMinute(clock);
+      lastMinute = oneMinuteHistogram(clock);
       sinceSettling = SlidingHistogram.ofAnHour(clock);
     }
-    stalls.settling(settling);
+    stalls.setSettling(settling);
   }
 
   /// Records the duration of a completed fsync.
-  public void synced(long nanos) {
+  public void recordFsync(long nanos) {
     syncs.record(nanos);
     lastMinute.record(nanos);
     sinceSettling.record(nanos);
@@ -83,14 +83,14 @@ public final class DiskMeter {
   /// Records that a batch was submitted to the WAL writer.
   ///
   /// @param sequence the batch's sequence number, which increases with each batch
-  public void handed(long sequence) {
+  public void onSubmitted(long sequence) {
     synchronized (waiting) {
       waiting.addLast(new Handed(sequence, clock.nanoTime()));
     }
   }
 
   /// Records that every batch up to and including `sequence` is on disk.
-  public void persisted(long sequence) {
+  public void onPersisted(long sequence) {
     long now = clock.nanoTime();
     synchronized (waiting) {
       while (!waiting.isEmpty() && waiting.getFirst().sequence() <= sequence) {
@@ -117,8 +117,8 @@ public final class DiskMeter {
   /// The disk measurements for the diagnosis.
   public DiskTelemetry telemetry(long nowNanos) {
     return DiskTelemetry.newBuilder()
-        .setP99Millis(slowMillis(figures()))
-        .setRecentMillis(slowMillis(lastMinute.figures()))
+        .setP99Millis(p99OrMedianMillis(figures()))
+        .setRecentMillis(p99OrMedianMillis(lastMinute.figures()))
         .setSettledMedianMillis(medianMillis(sinceSettling.figures()))
         .setFloorMillis(floorNanos(nowNanos) / NANOS_PER_MILLI)
         .setStalls(stalls.summary(nowNanos))
@@ -134,7 +134,7 @@ public final class DiskMeter {
     }
   }
 
-  private static double slowMillis(Figures syncs) {
+  private static double p99OrMedianMillis(Figures syncs) {
     return syncs.samples() >= SYNCS_FOR_P99
         ? syncs.p99Nanos() / NANOS_PER_MILLI
         : medianMillis(syncs);

@@ -29,12 +29,12 @@ public final class Distance {
   private boolean kernelMinimumIsFresh;
 
   /// Records the round trip of an echo.
-  public void echoed(long nowNanos, long nanos) {
+  public void recordEcho(long nowNanos, long nanos) {
     echoes.add(nowNanos, nanos);
   }
 
   /// Records the kernel's RTT estimates for a direct connection to the other member.
-  public void inspected(long nowNanos, long minimumNanos, long smoothedNanos) {
+  public void recordKernelRtt(long nowNanos, long minimumNanos, long smoothedNanos) {
     if (!kernelMinimum.equals(OptionalLong.of(minimumNanos))) {
       kernelMinimum = OptionalLong.of(minimumNanos);
       kernelMinimumSinceNanos = nowNanos;
@@ -44,7 +44,7 @@ public final class Distance {
   }
 
   /// Discards the kernel's RTT estimates when the connection does not provide them.
-  public void opaque() {
+  public void clearKernelRtt() {
     if (kernelMinimum.isPresent()) {
       kernelMinimum = OptionalLong.empty();
       smoothed = new WindowedMinimum(SECONDS_MIN);

@@ -33,14 +33,14 @@ public final class HostMeter {
 
   public HostMeter(HostFiles files) {
     this.files = files;
-    this.group = findGroup();
+    this.group = findCgroup();
   }
 
   /// Finds this process's cgroup directory. For a systemd unit it is the path in
   /// `/proc/self/cgroup`, and in a container it is the cgroup root.
-  private String findGroup() {
+  private String findCgroup() {
     List<String> candidates = new ArrayList<>();
-    for (String line : text("/proc/self/cgroup").lines().toList()) {
+    for (String line : readText("/proc/self/cgroup").lines().toList()) {
       String[] parts = line.split(":", 3);
       if (parts.length == 3 && parts[1].isEmpty()) {
         candidates.add(GROUPS + parts[2]);
@@ -49,7 +49,7 @@ public final class HostMeter {
       }
     }
     return candidates.stream()
-        .filter(path -> !text(path + "/cpu.stat").isEmpty())
+        .filter(path -> !readText(path + "/cpu.stat").isEmpty())
         .findFirst()
         .orElse(GROUPS);
   }
@@ -78,21 +78,21 @@ public final class HostMeter {
   }
 
   private Sample sample(long nowNanos) {
-    List<String> stat = words(group + "/cpu.stat");
-    List<String> machine = words("/proc/stat");
+    List<String> stat = readTokens(group + "/cpu.stat");
+    List<String> machine = readTokens("/proc/stat");
     double ticks =
         IntStream.rangeClosed(1, STEAL_COLUMN).mapToDouble(i -> number(machine, i)).sum();
     return new Sample(
         nowNanos,
-        after(stat, "nr_periods"),
-        after(stat, "nr_throttled"),
+        numberAfter(stat, "nr_periods"),
+        numberAfter(stat, "nr_throttled"),
         ticks,
         number(machine, STEAL_COLUMN));
   }
 
   /// In how many periods the CPU limit has throttled this control group.
   public long throttledPeriods() {
-    return (long) after(words(group + "/cpu.stat"), "nr_throttled");
+    return (long) numberAfter(readTokens(group + "/cpu.stat"), "nr_throttled");
   }
 
   /// The CPU pressure of the control group or of the host, whichever is higher.
@@ -103,9 +103,9 @@ public final class HostMeter {
   /// How many more threads the control group may have.
   public long freeThreads() {
     for (String directory : List.of(group, GROUPS + "/pids")) {
-      double limit = number(words(directory + "/pids.max"), 0);
+      double limit = number(readTokens(directory + "/pids.max"), 0);
       if (limit > 0) {
-        return (long) (limit - number(words(directory + "/pids.current"), 0));
+        return (long) (limit - number(readTokens(directory + "/pids.current"), 0));
       }
     }
     return Long.MAX_VALUE;
@@ -113,45 +113,45 @@ public final class HostMeter {
 
   /// The CPU limit, or 0 if there is none.
   public double limitCores() {
-    List<String> max = words(group + "/cpu.max");
+    List<String> max = readTokens(group + "/cpu.max");
     return max.size() > 1
         ? ratio(number(max, 0), number(max, 1))
         : ratio(
-            number(words(group + "/cpu.cfs_quota_us"), 0),
-            number(words(group + "/cpu.cfs_period_us"), 0));
+            number(readTokens(group + "/cpu.cfs_quota_us"), 0),
+            number(readTokens(group + "/cpu.cfs_period_us"), 0));
   }
 
   /// The cgroup's pressure, which only cgroup v2 reports.
   private double pressure(String resource) {
-    return after(words(group + "/" + resource + ".pressure"), "avg10") / 100;
+    return numberAfter(readTokens(group + "/" + resource + ".pressure"), "avg10") / 100;
   }
 
   private double hostPressure(String resource) {
-    return after(words("/proc/pressure/" + resource), "avg10") / 100;
+    return numberAfter(readTokens("/proc/pressure/" + resource), "avg10") / 100;
   }
 
   private static double ratio(double part, double whole) {
     return part > 0 && whole > 0 ? part / whole : 0;
   }
 
-  private static double after(List<String> words, String key) {
-    return words.contains(key) ? number(words, words.indexOf(key) + 1) : 0;
+  private static double numberAfter(List<String> tokens, String key) {
+    return tokens.contains(key) ? number(tokens, tokens.indexOf(key) + 1) : 0;
   }
 
-  private static double number(List<String> words, int index) {
+  private static double number(List<String> tokens, int index) {
     try {
-      return index < words.size() ? Double.parseDouble(words.get(index)) : 0;
+      return index < tokens.size() ? Double.parseDouble(tokens.get(index)) : 0;
     } catch (NumberFormatException none) {
       return 0;
     }
   }
 
   /// Splits off only the file's first tokens, because `/proc/stat` has thousands.
-  private List<String> words(String path) {
-    return List.of(SEPARATORS.split(text(path), 24));
+  private List<String> readTokens(String path) {
+    return List.of(SEPARATORS.split(readText(path), 24));
   }
 
-  private String text(String path) {
+  private String readText(String path) {
     try {
       return new String(files.read(path), US_ASCII);
     } catch (IOException absent) {

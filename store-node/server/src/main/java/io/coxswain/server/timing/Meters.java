@@ -16,15 +16,15 @@ public record Meters(
     StallLog stalls,
     AtomicBoolean warmingUp) {
   /// Sets whether the member is starting or catching up. The pauses and fsync stalls of that time are forgotten when it ends.
-  public void settling(boolean settling) {
-    pauses.settling(settling);
-    disk.settling(settling);
+  public void setSettling(boolean settling) {
+    pauses.setSettling(settling);
+    disk.setSettling(settling);
   }
 
   /// @param files gives access to `/proc` and `/sys`
   public static Meters of(Clock clock, HostFiles files) {
     PauseMonitor pauses = new PauseMonitor(clock, files);
-    pauses.settling(true);
+    pauses.setSettling(true);
     StallLog stalls = new StallLog(pauses::pausedNanos);
     return new Meters(
         new DiskMeter(clock),

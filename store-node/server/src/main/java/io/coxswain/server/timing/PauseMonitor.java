@@ -75,7 +75,7 @@ public final class PauseMonitor implements Lane<Void> {
     pauses.record(late, (periodNanos + late) / PERIOD_NANOS);
     longestNanos.accumulateAndGet(late, Math::max);
     peaks.record(now, late);
-    runQueue.woke(now, late);
+    runQueue.onWakeUp(now, late);
     recent.record(now, late);
     periodNanos = nextPeriodNanos(now, late);
     wakeAtNanos = now + periodNanos;
@@ -106,9 +106,9 @@ public final class PauseMonitor implements Lane<Void> {
     return longestNanos.getAndSet(0);
   }
 
-  void settling(boolean settling) {
-    peaks.settling(settling);
-    runQueue.settling(settling);
+  void setSettling(boolean settling) {
+    peaks.setSettling(settling);
+    runQueue.setSettling(settling);
   }
 
   /// The long pauses of the last hour. Thread-safe.

@@ -43,20 +43,20 @@ public final class PeakLog {
   }
 
   private synchronized void add(long nowNanos, long nanos) {
-    forget(nowNanos);
+    evictExpired(nowNanos);
     boolean same = !peaks.isEmpty() && nowNanos - peaks.getFirst().atNanos < SECOND_NANOS;
     Peak before = same ? peaks.removeFirst() : new Peak(nowNanos, 0);
     peaks.addFirst(new Peak(before.atNanos, Math.max(before.nanos, nanos)));
   }
 
-  private void forget(long nowNanos) {
+  private void evictExpired(long nowNanos) {
     while (!peaks.isEmpty() && nowNanos - peaks.getLast().atNanos > windowNanos) {
       peaks.removeLast();
     }
   }
 
   private synchronized List<Peak> current(long nowNanos) {
-    forget(nowNanos);
+    evictExpired(nowNanos);
     return List.copyOf(peaks);
   }
 
@@ -80,7 +80,7 @@ public final class PeakLog {
     int exceedances = Math.min(count, EXCEEDANCES_MAX);
     long threshold = count > exceedances ? sizes[count - exceedances - 1] : thresholdNanos;
     double mean = Arrays.stream(sizes, count - exceedances, count).average().orElseThrow();
-    Peak recurring = recurring(all, sizes[count - 1], nowNanos);
+    Peak recurring = recurringPeak(all, sizes[count - 1], nowNanos);
     return Peaks.newBuilder()
         .setCount(count)
         .setLongestMillis(sizes[count - 1] / NANOS_PER_MILLI)
@@ -101,7 +101,7 @@ public final class PeakLog {
   /// noise does not keep an old problem alive.
   ///
   /// @return the median size of the series, with the timestamp of its oldest peak
-  private Peak recurring(List<Peak> all, long longest, long nowNanos) {
+  private Peak recurringPeak(List<Peak> all, long longest, long nowNanos) {
     for (long size = longest; size > thresholdNanos; size /= 2) {
       long above = size / 2;
       List<Peak> large =
@@ -110,7 +110,7 @@ public final class PeakLog {
               .limit(2L * Recurrence.EVENTS_MAX)
               .toList();
       List<Long> ages = large.stream().map(peak -> ageMillis(peak, nowNanos)).toList();
-      if (Recurrence.goesOn(ages)) {
+      if (Recurrence.isOngoing(ages)) {
         List<Peak> newest = large.subList(0, Recurrence.currentEvents(ages));
         long median = newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2];
         return new Peak(newest.getLast().atNanos, Math.min(size, median));

@@ -45,7 +45,7 @@ public final class RunQueueMeter {
   }
 
   /// Called by the monitor's thread each time that it wakes.
-  void woke(long nowNanos, long lateNanos) {
+  void onWakeUp(long nowNanos, long lateNanos) {
     boolean paused = available && lateNanos > PeakLog.NOISE.toNanos();
     long interval = available ? READ_NANOS : SAMPLE_NANOS;
     if (!paused && triedNanos.isPresent() && nowNanos - triedNanos.getAsLong() < interval) {
@@ -89,8 +89,8 @@ public final class RunQueueMeter {
     }
   }
 
-  void settling(boolean settling) {
-    waits.settling(settling);
+  void setSettling(boolean settling) {
+    waits.setSettling(settling);
   }
 
   /// The part of each pause that was spent waiting for a CPU. Empty if the kernel does not report it.

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Records the peaks of the last hour. Peaks that occur while the member is starting or catching up
 /// are kept separately, and discarded once it has settled. Thread-safe if only one thread calls
-/// [#settling].
+/// [#setSettling].
 final class SettledPeaks {
   private static final Duration WINDOW = Duration.ofHours(1);
 
@@ -24,7 +24,7 @@ final class SettledPeaks {
     return whileSettling != null;
   }
 
-  void settling(boolean settling) {
+  void setSettling(boolean settling) {
     if (settling != isSettling()) {
       whileSettling = settling ? new PeakLog(threshold, WINDOW) : null;
     }
@@ -38,8 +38,8 @@ final class SettledPeaks {
   /// are worse.
   Peaks summary(long nowNanos) {
     Peaks lasting = settled.summary(nowNanos);
-    PeakLog passing = whileSettling;
-    Peaks recent = passing == null ? lasting : passing.summary(nowNanos);
+    PeakLog temporary = whileSettling;
+    Peaks recent = temporary == null ? lasting : temporary.summary(nowNanos);
     return recent.getRecentMillis() > lasting.getRecentMillis() ? recent : lasting;
   }
 }

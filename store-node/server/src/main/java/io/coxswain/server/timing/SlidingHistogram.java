@@ -53,7 +53,7 @@ public final class SlidingHistogram {
 
   /// @param weight how often the duration counts in the percentiles, at least 1
   public synchronized void record(long nanos, long weight) {
-    moveOn();
+    rotate();
     slots[current].add(Math.max(0, nanos), weight);
   }
 
@@ -66,7 +66,7 @@ public final class SlidingHistogram {
   ///
   /// @param newest the number of slots, including the one being filled
   public synchronized Figures figures(int newest) {
-    moveOn();
+    rotate();
     Slot sum = new Slot();
     for (int back = 0; back < Math.min(newest, slots.length); back++) {
       sum.add(slots[Math.floorMod(current - back, slots.length)]);
@@ -74,7 +74,7 @@ public final class SlidingHistogram {
     return sum.figures();
   }
 
-  private void moveOn() {
+  private void rotate() {
     long now = clock.nanoTime();
     for (int moved = 0; now - currentSinceNanos >= slotNanos; moved++) {
       if (moved == slots.length) {
@@ -101,7 +101,7 @@ public final class SlidingHistogram {
   }
 
   /// The largest duration of a bucket.
-  private static long endOf(int bucket) {
+  private static long upperBoundOf(int bucket) {
     if (bucket == 0) {
       return (1L << SMALLEST_BITS) - 1;
     }
@@ -125,7 +125,7 @@ public final class SlidingHistogram {
       weights[bucketOf(nanos)] += times;
       weight += times;
       samples++;
-      longest(nanos);
+      updateLongest(nanos);
     }
 
     void add(Slot other) {
@@ -137,11 +137,11 @@ public final class SlidingHistogram {
       }
       weight += other.weight;
       samples += other.samples;
-      longest(other.longest);
-      longest(other.secondLongest);
+      updateLongest(other.longest);
+      updateLongest(other.secondLongest);
     }
 
-    private void longest(long nanos) {
+    private void updateLongest(long nanos) {
       if (nanos > longest) {
         secondLongest = longest;
         longest = nanos;
@@ -163,7 +163,7 @@ public final class SlidingHistogram {
       for (int i = 0; i < BUCKETS; i++) {
         seen += weights[i];
         if (seen >= wanted) {
-          return Math.min(endOf(i), longest);
+          return Math.min(upperBoundOf(i), longest);
         }
       }
       return longest;

@@ -38,7 +38,7 @@ public final class StallLog {
   private boolean inContact;
 
   /// Why this member lost leadership. Non-null from then until a leader is known.
-  private @Nullable Kind deposed;
+  private @Nullable Kind stepDownCause;
 
   private boolean hadLeader;
   private @Nullable Long campaignNanos;
@@ -71,7 +71,8 @@ public final class StallLog {
   public void onRole(Ready.RoleChange change, long nowNanos) {
     if (inContact && change.role() != RoleKind.LEADER) {
       inContact = false;
-      deposed = wasPaused(nowNanos, nowNanos - dueNanos) ? Kind.LEADER_PAUSE : Kind.LEADER_CUT_OFF;
+      stepDownCause =
+          wasPaused(nowNanos, nowNanos - dueNanos) ? Kind.LEADER_PAUSE : Kind.LEADER_CUT_OFF;
     }
     if (change.leader() == MemberId.NONE) {
       if (campaignNanos == null && hadLeader && change.role() != RoleKind.FOLLOWER) {
@@ -80,11 +81,11 @@ public final class StallLog {
       return;
     }
     boolean leads = change.role() == RoleKind.LEADER;
-    if (deposed != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
+    if (stepDownCause != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
       // If this member was re-elected, a different leader would not have shortened the stall.
-      record(new Stall(leads ? Kind.QUORUM_GAP : deposed, nowNanos, nowNanos - dueNanos));
+      record(new Stall(leads ? Kind.QUORUM_GAP : stepDownCause, nowNanos, nowNanos - dueNanos));
     }
-    deposed = null;
+    stepDownCause = null;
     hadLeader = true;
     ledTerm = leads ? change.term() : 0;
     campaignNanos = leads ? campaignNanos : null;

@@ -25,26 +25,27 @@ public final class TimingFloor {
   public record Seen(Figures pauses, Figures contact, long quorumRoundTripNanos) {}
 
   /// Returns an error message if the timeouts must not be proposed, and otherwise empty.
-  public static Optional<String> refusal(Timing wanted, Seen seen) {
+  public static Optional<String> rejectionReason(Timing wanted, Seen measured) {
     if (wanted.electionNanos() > ELECTION_NANOS_MAX) {
       return Optional.of(
           "election timeout %d ms refused, because etcd's limit is %d ms. Choose a shorter timeout."
               .formatted(millis(wanted.electionNanos()), millis(ELECTION_NANOS_MAX)));
     }
-    return tooShort(wanted, seen.pauses().p999Nanos(), "this member pauses for %d ms (p99.9)")
+    return rejectIfBelow(
+            wanted, measured.pauses().p999Nanos(), "this member pauses for %d ms (p99.9)")
         .or(() ->
-            tooShort(
+            rejectIfBelow(
                 wanted,
-                seen.contact().p999Nanos(),
+                measured.contact().p999Nanos(),
                 "this leader had no contact with a quorum for %d ms (p99.9)"))
         .or(() ->
-            tooShort(
+            rejectIfBelow(
                 wanted,
-                ROUND_TRIPS_MIN * seen.quorumRoundTripNanos(),
+                ROUND_TRIPS_MIN * measured.quorumRoundTripNanos(),
                 "five round trips to a quorum take %d ms"));
   }
 
-  private static Optional<String> tooShort(Timing wanted, long floorNanos, String because) {
+  private static Optional<String> rejectIfBelow(Timing wanted, long floorNanos, String because) {
     return wanted.electionNanos() >= floorNanos
         ? Optional.empty()
         : Optional.of(

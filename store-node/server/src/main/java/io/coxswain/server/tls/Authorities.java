@@ -33,7 +33,7 @@ record Authorities(List<X509Certificate> valid, List<X509Certificate> invalid) {
   }
 
   /// Whether the split is still correct at `now`: no CA has expired or become valid.
-  boolean holdAt(Instant now) {
+  boolean isUnchangedAt(Instant now) {
     return valid.stream().allMatch(one -> isValid(one, now))
         && invalid.stream().noneMatch(one -> isValid(one, now));
   }

@@ -60,9 +60,9 @@ record HandshakeFailure(
       this(failure, null);
     }
 
-    /// @param verdict the JDK's exception, from which the TLS engine chooses its alert
-    Rejection(HandshakeFailure failure, @Nullable CertificateException verdict) {
-      super(failure.reason, verdict);
+    /// @param cause the JDK's exception, from which the TLS engine chooses its alert
+    Rejection(HandshakeFailure failure, @Nullable CertificateException cause) {
+      super(failure.reason, cause);
       this.failure = failure;
     }
   }
@@ -93,13 +93,14 @@ record HandshakeFailure(
     Throwable root = causes.getLast();
     return switch (root) {
       case NotSslRecordException _ ->
-          without(
+          withoutCertificate(
               Kind.PLAINTEXT,
               "the other side does not use TLS",
               "give it a certificate and an https:// listen URL, or correct its advertised URL");
       case SslHandshakeTimeoutException _ ->
-          without(Kind.ABORTED, "the TLS handshake timed out", "check the network and the CPU");
-      case ClosedChannelException _ -> closed(own);
+          withoutCertificate(
+              Kind.ABORTED, "the TLS handshake timed out", "check the network and the CPU");
+      case ClosedChannelException _ -> closedByPeer(own);
       default -> ofText(Objects.requireNonNullElse(root.getMessage(), ""), own);
     };
   }
@@ -108,13 +109,13 @@ record HandshakeFailure(
     String text = message.toLowerCase(Locale.ROOT);
     Matcher alert = ALERT.matcher(text);
     if (NO_CERTIFICATE.matcher(text).find()) {
-      return without(
+      return withoutCertificate(
           Kind.NO_CERTIFICATE,
           "the client presented no certificate",
           "give it a certificate of a trusted CA; clients withhold one of another CA");
     }
     if (NO_AGREEMENT.matcher(text).find() || text.contains("handshake_failure")) {
-      return without(
+      return withoutCertificate(
           Kind.NO_AGREEMENT,
           "the two sides share no TLS version, cipher suite or key type (%s)"
               .formatted(alert.find() ? "alert " + alert.group(1) : lastField(message)),
@@ -127,26 +128,26 @@ record HandshakeFailure(
           Optional.of(own),
           "the other side sent the alert %s, usually because it rejects this member's certificate"
               .formatted(alert.group(1)),
-          checkOwn(own));
+          ownCertificateRemedy(own));
     }
     return text.isEmpty() || text.contains("reset by peer")
-        ? closed(own)
-        : without(
+        ? closedByPeer(own)
+        : withoutCertificate(
             Kind.PROTOCOL,
             "the TLS handshake failed: " + lastField(message),
             "see the other side's log");
   }
 
   /// Some clients close the connection without an alert when they reject a certificate.
-  private static HandshakeFailure closed(X509Certificate own) {
+  private static HandshakeFailure closedByPeer(X509Certificate own) {
     return new HandshakeFailure(
         Kind.ABORTED,
         Optional.of(own),
         "the other side closed the connection during the TLS handshake",
-        checkOwn(own));
+        ownCertificateRemedy(own));
   }
 
-  private static String checkOwn(X509Certificate own) {
+  private static String ownCertificateRemedy(X509Certificate own) {
     return "see the other side's log; this member's certificate is issued by %s for the names %s, and valid until %s"
         .formatted(
             own.getIssuerX500Principal().getName(),
@@ -159,7 +160,7 @@ record HandshakeFailure(
     return message.replaceFirst(".*OPENSSL_internal:", "");
   }
 
-  private static HandshakeFailure without(Kind kind, String reason, String remedy) {
+  private static HandshakeFailure withoutCertificate(Kind kind, String reason, String remedy) {
     return new HandshakeFailure(kind, Optional.empty(), reason, remedy);
   }
 

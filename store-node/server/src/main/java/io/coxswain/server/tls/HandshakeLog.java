@@ -15,7 +15,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// Logs failed TLS handshakes, once a minute for each host and cause. Thread-safe.
 final class HandshakeLog {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeLog.class);
-  private static final Duration REPEATED = Duration.ofMinutes(1);
+  private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
   /// Bounds the lines per minute for one cause, however many hosts fail.
   private static final int HOSTS_MAX = 32;
@@ -34,11 +34,11 @@ final class HandshakeLog {
     this.clock = clock;
   }
 
-  void incoming(String host, String address, HandshakeFailure failure) {
+  void logIncoming(String host, String address, HandshakeFailure failure) {
     log("rejected a connection", host, address, failure);
   }
 
-  void outgoing(String address, HandshakeFailure failure) {
+  void logOutgoing(String address, HandshakeFailure failure) {
     log("cannot connect to a member over TLS", address, address, failure);
   }
 
@@ -66,6 +66,8 @@ final class HandshakeLog {
   }
 
   private synchronized boolean isDue(Cause cause, String peer) {
-    return logged.computeIfAbsent(cause, _ -> new RecentKeys(clock, REPEATED, HOSTS_MAX)).add(peer);
+    return logged
+        .computeIfAbsent(cause, _ -> new RecentKeys(clock, REPEAT_INTERVAL, HOSTS_MAX))
+        .add(peer);
   }
 }

@@ -26,7 +26,7 @@ public record HandshakeReporter(TlsContexts contexts, String address) implements
             new SimpleForwardingClientCallListener<R>(listener) {
               @Override
               public void onClose(Status status, Metadata trailers) {
-                super.onClose(explained(status), trailers);
+                super.onClose(reportTlsFailure(status), trailers);
               }
             },
             headers);
@@ -34,10 +34,11 @@ public record HandshakeReporter(TlsContexts contexts, String address) implements
     };
   }
 
-  private Status explained(Status status) {
+  private Status reportTlsFailure(Status status) {
     Throwable cause = status.getCause();
     return cause == null || !HandshakeFailure.isTls(cause)
         ? status
-        : status.withDescription("TLS failed: " + contexts.outgoingFailed(address, cause).reason());
+        : status.withDescription(
+            "TLS failed: " + contexts.reportOutgoingFailure(address, cause).reason());
   }
 }

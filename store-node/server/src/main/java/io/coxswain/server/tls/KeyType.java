@@ -46,7 +46,7 @@ enum KeyType {
   }
 
   /// Whether a key of this type can serve a cipher suite of TLS 1.2.
-  boolean serves(String suite) {
+  boolean supportsSuite(String suite) {
     return suite.startsWith(this == RSA ? "TLS_ECDHE_RSA_" : "TLS_ECDHE_ECDSA_");
   }
 }

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /// The parsed TLS files for client connections or for peer connections.
 ///
 /// @param own the certificate for incoming connections
-/// @param calling the certificate for outgoing connections
+/// @param outgoing the certificate for outgoing connections
 /// @param authorities the trusted CAs, or empty to use the system's
 record Material(
-    Shown own, Shown calling, List<X509Certificate> authorities, Optional<X509CRL> revoked) {
+    Shown own, Shown outgoing, List<X509Certificate> authorities, Optional<X509CRL> revoked) {
 
   /// A certificate chain that this member presents, with its private key.
   record Shown(List<X509Certificate> chain, PrivateKey key) {
@@ -34,12 +34,12 @@ record Material(
   /// @throws IOException if a file can't be used, which may also mean that it is being replaced. The message names its flag
   static Material read(TlsSide side, TlsSettings settings, PemFiles files, List<Shown> verified)
       throws IOException {
-    Shown own = shown(side.flag(""), settings.own().orElseThrow(), files, verified);
+    Shown own = readKeyPair(side.flag(""), settings.own().orElseThrow(), files, verified);
     requireCipherSuite(side, settings.protocols(), own);
     return new Material(
         own,
         settings.calling().isPresent()
-            ? shown(side.flag("client-"), settings.calling().get(), files, verified)
+            ? readKeyPair(side.flag("client-"), settings.calling().get(), files, verified)
             : own,
         settings.trustedCaFile().isEmpty()
             ? List.of()
@@ -57,8 +57,8 @@ record Material(
     }
   }
 
-  private static Shown shown(String flagPrefix, KeyPair pair, PemFiles files, List<Shown> verified)
-      throws IOException {
+  private static Shown readKeyPair(
+      String flagPrefix, KeyPair pair, PemFiles files, List<Shown> verified) throws IOException {
     String certFlag = flagPrefix + "cert-file";
     String keyFlag = flagPrefix + "key-file";
     List<X509Certificate> chain = read(certFlag, pair.certFile(), files::certificates);
@@ -83,7 +83,7 @@ record Material(
     KeyType type = KeyType.of(own.leaf()).orElseThrow();
     if (!protocols.versions().contains("TLSv1.3")
         && !protocols.cipherSuites().isEmpty()
-        && protocols.cipherSuites().stream().noneMatch(type::serves)) {
+        && protocols.cipherSuites().stream().noneMatch(type::supportsSuite)) {
       throw new IOException(
           "--cipher-suites has no suite for the %s key of %s; add one, or allow TLS1.3"
               .formatted(own.leaf().getPublicKey().getAlgorithm(), side.flag("cert-file")));
@@ -92,7 +92,7 @@ record Material(
 
   /// Whether a key in the files suggests that handshakes will need the JDK's TLS.
   boolean needsJdk() {
-    return Stream.of(own.chain, calling.chain, authorities)
+    return Stream.of(own.chain, outgoing.chain, authorities)
         .flatMap(List::stream)
         .anyMatch(KeyType::needsJdk);
   }

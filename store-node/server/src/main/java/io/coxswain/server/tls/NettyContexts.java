@@ -16,9 +16,10 @@ import javax.net.ssl.SSLException;
 
 /// Netty's contexts for one set of certificates and one TLS implementation.
 ///
-/// @param acceptingHttp1 the server context for ports without HTTP/2, which must not offer it in
+/// @param http1ServerContext the server context for ports without HTTP/2, which must not offer it in
 ///     ALPN
-record NettyContexts(SslContext accepting, SslContext acceptingHttp1, SslContext calling) {
+record NettyContexts(
+    SslContext serverContext, SslContext http1ServerContext, SslContext clientContext) {
   /// Netty passes the key through a key store in memory. The default type, PKCS #12, runs 10,000 rounds of PBKDF2 to encrypt it with an
   /// empty password and again to decrypt it, for each context.
   private static final String KEY_STORE_TYPE = "JKS";
@@ -37,7 +38,7 @@ record NettyContexts(SslContext accepting, SslContext acceptingHttp1, SslContext
     SslContextBuilder calling =
         GrpcSslContexts.configure(
             SslContextBuilder.forClient()
-                .keyManager(material.calling().key(), material.calling().chain())
+                .keyManager(material.outgoing().key(), material.outgoing().chain())
                 .trustManager(trust),
             provider);
     return new NettyContexts(

@@ -32,7 +32,7 @@ public record PemFiles(HostFiles files) {
 
   /// Derives the public key from the private key in a file.
   public PublicKey publicKeyOf(String path) throws IOException {
-    return read(path).publicKeyOfPrivate();
+    return read(path).derivePublicKey();
   }
 
   private Pem read(String path) throws IOException {

@@ -15,7 +15,7 @@ public final class PlaintextCallers {
   private static final int ADDRESSES_MAX = 32;
 
   /// How long a disconnected client is remembered. It is long enough to include hourly jobs.
-  private static final long FORGOTTEN_NANOS = Duration.ofMinutes(90).toNanos();
+  private static final long RETENTION_NANOS = Duration.ofMinutes(90).toNanos();
 
   private final Clock clock;
   private final Map<String, Seen> byAddress = new ConcurrentHashMap<>();
@@ -28,19 +28,19 @@ public final class PlaintextCallers {
     this.clock = clock;
   }
 
-  void came(Channel connection) {
+  void track(Channel connection) {
     if (connection.remoteAddress() instanceof InetSocketAddress caller
         && caller.getAddress() != null) {
       String address = caller.getAddress().getHostAddress();
-      note(address, 1);
-      var _ = connection.closeFuture().addListener(_ -> note(address, -1));
+      adjustOpenCount(address, 1);
+      var _ = connection.closeFuture().addListener(_ -> adjustOpenCount(address, -1));
     }
   }
 
-  private void note(String address, int more) {
+  private void adjustOpenCount(String address, int delta) {
     long now = clock.nanoTime();
-    byAddress.merge(address, new Seen(more, now), (seen, _) -> new Seen(seen.open() + more, now));
-    byAddress.values().removeIf(seen -> isForgotten(seen, now));
+    byAddress.merge(address, new Seen(delta, now), (seen, _) -> new Seen(seen.open() + delta, now));
+    byAddress.values().removeIf(seen -> isExpired(seen, now));
     if (byAddress.size() > ADDRESSES_MAX) {
       byAddress.entrySet().stream()
           .filter(entry -> entry.getValue().open() <= 0)
@@ -49,15 +49,15 @@ public final class PlaintextCallers {
     }
   }
 
-  private static boolean isForgotten(Seen seen, long now) {
-    return seen.open() <= 0 && now - seen.lastNanos() >= FORGOTTEN_NANOS;
+  private static boolean isExpired(Seen seen, long now) {
+    return seen.open() <= 0 && now - seen.lastNanos() >= RETENTION_NANOS;
   }
 
   /// Returns up to [#ADDRESSES_MAX] addresses of current and recent plaintext clients.
   public List<String> recent() {
     long now = clock.nanoTime();
     return byAddress.entrySet().stream()
-        .filter(entry -> !isForgotten(entry.getValue(), now))
+        .filter(entry -> !isExpired(entry.getValue(), now))
         .map(Map.Entry::getKey)
         .sorted()
         .limit(ADDRESSES_MAX)

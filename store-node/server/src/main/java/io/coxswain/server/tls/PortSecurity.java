@@ -27,16 +27,16 @@ public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean own
   /// Returns the first handler for a new connection.
   ///
   /// @param next takes over once the TLS handshake is complete or plaintext is accepted
-  public ChannelHandler before(ChannelHandler next) {
-    return before(next, NettyContexts::accepting);
+  public ChannelHandler firstHandler(ChannelHandler next) {
+    return firstHandler(next, NettyContexts::serverContext);
   }
 
-  /// As [#before(ChannelHandler)], for a port that speaks only HTTP/1.1.
-  public ChannelHandler beforeHttp1(ChannelHandler next) {
-    return before(next, NettyContexts::acceptingHttp1);
+  /// As [#firstHandler(ChannelHandler)], for a port that speaks only HTTP/1.1.
+  public ChannelHandler firstHttp1Handler(ChannelHandler next) {
+    return firstHandler(next, NettyContexts::http1ServerContext);
   }
 
-  private ChannelHandler before(
+  private ChannelHandler firstHandler(
       ChannelHandler next, Function<NettyContexts, SslContext> protocols) {
     ChannelHandler first =
         tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, protocols, next))

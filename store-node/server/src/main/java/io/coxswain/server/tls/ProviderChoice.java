@@ -36,13 +36,13 @@ final class ProviderChoice {
     return failedHosts.contains(host) ? SslProvider.JDK : forOutgoing(material);
   }
 
-  void failed(String host, HandshakeFailure failure) {
+  void onHandshakeFailed(String host, HandshakeFailure failure) {
     if (failure.suggestsOtherKeyType()) {
       var _ = failedHosts.add(host);
     }
   }
 
-  void verified(X509Certificate leaf) {
+  void onVerified(X509Certificate leaf) {
     if (KeyType.needsJdk(leaf)) {
       keySeen = true;
     }

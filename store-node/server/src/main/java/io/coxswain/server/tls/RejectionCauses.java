@@ -54,13 +54,13 @@ record RejectionCauses(
     }
   }
 
-  HandshakeFailure explain(CertificateException verdict) {
-    Optional<X509Certificate> outdated = outdated();
+  HandshakeFailure explain(CertificateException rejection) {
+    Optional<X509Certificate> outdated = findOutsideValidity();
     if (outdated.isPresent()) {
       return expired(outdated.get());
     }
     if (authorities.valid().isEmpty()
-        || Throwables.getCausalChain(verdict).stream().anyMatch(RejectionCauses::meansNoPath)) {
+        || Throwables.getCausalChain(rejection).stream().anyMatch(RejectionCauses::meansNoPath)) {
       return failure(
           Kind.UNKNOWN_CA,
           "the certificate is signed by an unknown authority, "
@@ -78,7 +78,7 @@ record RejectionCauses(
     }
     return failure(
         Kind.INVALID,
-        "the certificate is invalid: " + Throwables.getRootCause(verdict).getMessage(),
+        "the certificate is invalid: " + Throwables.getRootCause(rejection).getMessage(),
         "inspect it with openssl x509 -noout -text, and issue it again");
   }
 
@@ -94,7 +94,7 @@ record RejectionCauses(
 
   /// Finds a certificate that is expired or not yet valid, in the chain or among the trusted CAs
   /// that issued it.
-  private Optional<X509Certificate> outdated() {
+  private Optional<X509Certificate> findOutsideValidity() {
     Stream<X509Certificate> roots =
         authorities.invalid().stream()
             .filter(this::isIssuer)

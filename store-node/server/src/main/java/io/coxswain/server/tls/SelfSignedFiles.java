@@ -30,9 +30,9 @@ public final class SelfSignedFiles {
   }
 
   /// Creates the certificate and key files unless both exist.
-  public void ensure(KeyPair wanted, SelfSigned what) throws IOException {
-    String cert = inside(wanted.certFile());
-    String key = inside(wanted.keyFile());
+  public void ensure(KeyPair wanted, SelfSigned settings) throws IOException {
+    String cert = relativeToDataDir(wanted.certFile());
+    String key = relativeToDataDir(wanted.keyFile());
     if (disk.exists(cert) && disk.exists(key)) {
       return;
     }
@@ -42,15 +42,15 @@ public final class SelfSignedFiles {
         Issuer.selfSigned(
             new CertificateTemplate(
                 "O=coxswain",
-                what.hosts(),
+                settings.hosts(),
                 Set.of(),
                 now,
-                now.plus(YEAR.multipliedBy(what.validYears()))));
+                now.plus(YEAR.multipliedBy(settings.validYears()))));
     write(key, made.keyPem());
     write(cert, made.certificatePem());
   }
 
-  private static String inside(String path) {
+  private static String relativeToDataDir(String path) {
     return path.substring(path.lastIndexOf(DIRECTORY));
   }
 

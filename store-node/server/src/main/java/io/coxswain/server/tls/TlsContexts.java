@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 public final class TlsContexts {
   private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
-  private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long RELOAD_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final Duration WARNED_BEFORE = Duration.ofDays(30);
   private static final Duration WARNED_EVERY = Duration.ofDays(1);
@@ -36,10 +36,10 @@ public final class TlsContexts {
   private final HandshakeLog log;
   private final ProviderChoice providers;
   private final PlaintextCallers plaintext;
-  private Made made;
-  private String reported = "";
+  private Made loaded;
+  private String lastLoggedError = "";
   private Instant warned = Instant.EPOCH;
-  private long lookedNanos;
+  private long checkedNanos;
 
   /// @param contexts the contexts by provider; the second provider is added when a connection needs
   ///     it
@@ -65,9 +65,9 @@ public final class TlsContexts {
     this.log = new HandshakeLog(side, clock);
     this.providers = new ProviderChoice(clock);
     this.plaintext = plaintext;
-    this.lookedNanos = clock.nanoTime();
+    this.checkedNanos = clock.nanoTime();
     try {
-      this.made = make(Material.read(side, settings, this.files, List.of()));
+      this.loaded = build(Material.read(side, settings, this.files, List.of()));
     } catch (IOException | GeneralSecurityException unusable) {
       throw new ConfigRefused(
           "TLS for %s cannot be set up: %s".formatted(side, unusable.getMessage()));
@@ -82,8 +82,8 @@ public final class TlsContexts {
   }
 
   /// Returns the context for an incoming connection from `host`.
-  public SslContext accepting(String host) {
-    return incoming(host).accepting();
+  public SslContext serverContext(String host) {
+    return incoming(host).serverContext();
   }
 
   synchronized NettyContexts incoming(String host) {
@@ -92,9 +92,9 @@ public final class TlsContexts {
   }
 
   /// Returns the context for outgoing connections.
-  public synchronized SslContext calling() {
+  public synchronized SslContext clientContext() {
     Made now = current();
-    return contexts(now, providers.forOutgoing(now.material)).calling();
+    return contexts(now, providers.forOutgoing(now.material)).clientContext();
   }
 
   private NettyContexts contexts(Made of, SslProvider provider) {
@@ -109,25 +109,25 @@ public final class TlsContexts {
         });
   }
 
-  void incomingFailed(String host, String address, Throwable cause) {
+  void reportIncomingFailure(String host, String address, Throwable cause) {
     HandshakeFailure failure = HandshakeFailure.of(cause, current().material.own().leaf());
     if (settings.demandsCertificate()) {
-      providers.failed(host, failure);
+      providers.onHandshakeFailed(host, failure);
     }
-    log.incoming(host, address, failure);
+    log.logIncoming(host, address, failure);
   }
 
-  void plaintextRefused(String host, String address) {
-    log.incoming(host, address, HandshakeFailure.plaintextClient());
+  void reportPlaintextRejected(String host, String address) {
+    log.logIncoming(host, address, HandshakeFailure.plaintextClient());
   }
 
-  HandshakeFailure outgoingFailed(String address, Throwable cause) {
-    HandshakeFailure failure = HandshakeFailure.of(cause, current().material.calling().leaf());
-    log.outgoing(address, failure);
+  HandshakeFailure reportOutgoingFailure(String address, Throwable cause) {
+    HandshakeFailure failure = HandshakeFailure.of(cause, current().material.outgoing().leaf());
+    log.logOutgoing(address, failure);
     return failure;
   }
 
-  PlaintextCallers plaintext() {
+  PlaintextCallers plaintextCallers() {
     return plaintext;
   }
 
@@ -138,18 +138,18 @@ public final class TlsContexts {
 
   private synchronized Made current() {
     long now = clock.nanoTime();
-    if (now - lookedNanos >= LOOK_EVERY_NANOS) {
-      lookedNanos = now;
-      look();
+    if (now - checkedNanos >= RELOAD_INTERVAL_NANOS) {
+      checkedNanos = now;
+      reloadIfChanged();
       warnOfExpiry();
     }
-    return made;
+    return loaded;
   }
 
   /// Logs a daily warning once the certificate is within [#WARNED_BEFORE] of its expiry.
   private void warnOfExpiry() {
     Instant now = now();
-    Instant end = made.material.own().leaf().getNotAfter().toInstant();
+    Instant end = loaded.material.own().leaf().getNotAfter().toInstant();
     if (now.plus(WARNED_BEFORE).isAfter(end) && now.isAfter(warned.plus(WARNED_EVERY))) {
       warned = now;
       LOG.atWarn()
@@ -161,26 +161,26 @@ public final class TlsContexts {
     }
   }
 
-  private void look() {
+  private void reloadIfChanged() {
     try {
       // Check this first, so that a CA expires even while the files are unreadable.
-      if (!made.authorities.holdAt(now())) {
-        made = make(made.material);
+      if (!loaded.authorities.isUnchangedAt(now())) {
+        loaded = build(loaded.material);
       }
-      List<Material.Shown> verified = List.of(made.material.own(), made.material.calling());
+      List<Material.Shown> verified = List.of(loaded.material.own(), loaded.material.outgoing());
       Material found = Material.read(side, settings, files, verified);
-      if (!found.equals(made.material)) {
-        made = make(found);
+      if (!found.equals(loaded.material)) {
+        loaded = build(found);
         LOG.atInfo()
             .addKeyValue("side", side.toString())
-            .addKeyValue("expires", made.material.own().leaf().getNotAfter())
+            .addKeyValue("expires", loaded.material.own().leaf().getNotAfter())
             .log("reloaded the TLS certificates");
       }
-      reported = "";
+      lastLoggedError = "";
     } catch (IOException | GeneralSecurityException unusable) {
       String reason = String.valueOf(unusable.getMessage());
-      if (!reason.equals(reported)) {
-        reported = reason;
+      if (!reason.equals(lastLoggedError)) {
+        lastLoggedError = reason;
         LOG.atWarn()
             .addKeyValue("side", side.toString())
             .addKeyValue("reason", reason)
@@ -189,14 +189,14 @@ public final class TlsContexts {
     }
   }
 
-  private Made make(Material material) throws IOException, GeneralSecurityException {
+  private Made build(Material material) throws IOException, GeneralSecurityException {
     Authorities authorities =
         settings.selfSigned().isPresent()
             ? new Authorities(List.of(), List.of())
             : Authorities.at(now(), material.authorities());
     CertificateVerifier trust =
         new CertificateVerifier(
-            side, settings, authorities, material.revoked(), clock, providers::verified);
+            side, settings, authorities, material.revoked(), clock, providers::onVerified);
     SslProvider provider = providers.forOutgoing(material);
     Map<SslProvider, NettyContexts> contexts = new EnumMap<>(SslProvider.class);
     contexts.put(provider, NettyContexts.of(provider, settings, material, trust));

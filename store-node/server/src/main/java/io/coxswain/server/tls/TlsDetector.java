@@ -27,32 +27,32 @@ public final class TlsDetector extends ByteToMessageDecoder {
   private static final long HANDSHAKE_MILLIS_MAX = 10_000;
 
   private final TlsContexts contexts;
-  private final boolean plainToo;
+  private final boolean allowPlaintext;
   private final Function<NettyContexts, SslContext> protocols;
   private final ChannelHandler next;
 
-  private @Nullable Future<?> patience;
+  private @Nullable Future<?> timeoutTask;
 
   /// Holds back gRPC's protocol negotiation event until `next` is installed.
   private final NegotiationEvent negotiation = new NegotiationEvent();
 
-  /// @param plainToo whether plaintext is allowed, because the address is also in an http URL
+  /// @param allowPlaintext whether plaintext is allowed, because the address is also in an http URL
   /// @param protocols selects the context whose ALPN protocols `next` supports
   /// @param next takes over once the TLS handshake is complete or plaintext is accepted
   TlsDetector(
       TlsContexts contexts,
-      boolean plainToo,
+      boolean allowPlaintext,
       Function<NettyContexts, SslContext> protocols,
       ChannelHandler next) {
     this.protocols = protocols;
     this.contexts = contexts;
-    this.plainToo = plainToo;
+    this.allowPlaintext = allowPlaintext;
     this.next = next;
   }
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    patience =
+    timeoutTask =
         context
             .executor()
             .schedule(
@@ -65,8 +65,8 @@ public final class TlsDetector extends ByteToMessageDecoder {
 
   @Override
   protected void handlerRemoved0(ChannelHandlerContext context) {
-    if (patience != null) {
-      patience.cancel(false);
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
     }
   }
 
@@ -85,13 +85,13 @@ public final class TlsDetector extends ByteToMessageDecoder {
       tls.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
       context.pipeline().addAfter(context.name(), null, new Handshake());
       context.pipeline().addAfter(context.name(), null, tls);
-    } else if (plainToo) {
-      contexts.plaintext().came(context.channel());
+    } else if (allowPlaintext) {
+      contexts.plaintextCallers().track(context.channel());
       context.pipeline().addAfter(context.name(), null, next);
       negotiation.fire(context);
     } else {
       in.skipBytes(in.readableBytes());
-      contexts.plaintextRefused(hostOf(context), addressOf(context));
+      contexts.reportPlaintextRejected(hostOf(context), addressOf(context));
       var _ = context.close();
       return;
     }
@@ -121,7 +121,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
           context.pipeline().replace(this, null, next);
           negotiation.fireSecured(context, session);
         } else {
-          contexts.incomingFailed(hostOf(context), addressOf(context), end.cause());
+          contexts.reportIncomingFailure(hostOf(context), addressOf(context), end.cause());
           var _ = context.close();
         }
       } else {

@@ -14,12 +14,12 @@ final class Burst<A> {
   private static final long SECONDS_MAX = 20;
 
   private final int total;
-  private final int underWay;
+  private final int concurrency;
   private final Call<A> call;
-  private final AtomicInteger begun = new AtomicInteger();
+  private final AtomicInteger started = new AtomicInteger();
   private final AtomicLong failed = new AtomicLong();
   private final CountDownLatch ended;
-  private volatile boolean over;
+  private volatile boolean timedOut;
 
   /// One asynchronous call.
   ///
@@ -27,35 +27,35 @@ final class Burst<A> {
   @FunctionalInterface
   interface Call<A> {
     /// @param n the index of the call in the burst, starting at 0
-    /// @param end receives the response
-    void start(int n, StreamObserver<A> end);
+    /// @param observer receives the response
+    void start(int n, StreamObserver<A> observer);
   }
 
   /// @param total the number of calls
-  /// @param underWay the number of calls in flight at a time
-  Burst(int total, int underWay, Call<A> call) {
+  /// @param concurrency the number of calls in flight at a time
+  Burst(int total, int concurrency, Call<A> call) {
     this.total = total;
-    this.underWay = underWay;
+    this.concurrency = concurrency;
     this.call = call;
-    this.ended = new CountDownLatch(underWay);
+    this.ended = new CountDownLatch(concurrency);
   }
 
   /// Blocks until all calls have completed or the time limit is reached.
   ///
   /// @return the number of failed calls
   long run() throws InterruptedException {
-    for (int i = 0; i < underWay; i++) {
-      next();
+    for (int i = 0; i < concurrency; i++) {
+      startNext();
     }
     if (!ended.await(SECONDS_MAX, TimeUnit.SECONDS)) {
-      over = true;
+      timedOut = true;
     }
     return failed.get();
   }
 
-  private void next() {
-    int n = begun.getAndIncrement();
-    if (n >= total || over) {
+  private void startNext() {
+    int n = started.getAndIncrement();
+    if (n >= total || timedOut) {
       ended.countDown();
     } else {
       call.start(n, new End());
@@ -64,17 +64,17 @@ final class Burst<A> {
 
   private final class End implements StreamObserver<A> {
     @Override
-    public void onNext(A answer) {}
+    public void onNext(A response) {}
 
     @Override
     public void onError(Throwable failure) {
       failed.incrementAndGet();
-      next();
+      startNext();
     }
 
     @Override
     public void onCompleted() {
-      next();
+      startNext();
     }
   }
 }

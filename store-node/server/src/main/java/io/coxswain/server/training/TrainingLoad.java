@@ -53,7 +53,7 @@ public final class TrainingLoad {
         Stream.generate(() -> NettyChannelBuilder.forAddress(member).usePlaintext().build())
             .limit(CONNECTIONS)
             .toList();
-    long failed = load(channels);
+    long failed = runLoad(channels);
     for (ManagedChannel channel : channels) {
       channel.shutdownNow().awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     }
@@ -63,29 +63,33 @@ public final class TrainingLoad {
     }
   }
 
-  private static long load(List<ManagedChannel> channels) throws InterruptedException {
+  private static long runLoad(List<ManagedChannel> channels) throws InterruptedException {
     List<KVGrpc.KVStub> stubs = channels.stream().map(KVGrpc::newStub).toList();
     LeaseGrpc.LeaseStub leases = LeaseGrpc.newStub(channels.getFirst());
     watchAll(channels.getLast());
     long failed = 0;
-    failed += new Burst<PutResponse>(16_000, 64, (n, end) -> one(stubs, n).put(put(n), end)).run();
-    failed += new Burst<PutResponse>(300, 1, (n, end) -> one(stubs, n).put(put(n), end)).run();
     failed +=
-        new Burst<TxnResponse>(10_000, 64, (n, end) -> one(stubs, n).txn(createOrRead(n), end))
+        new Burst<PutResponse>(16_000, 64, (n, end) -> stubFor(stubs, n).put(put(n), end)).run();
+    failed += new Burst<PutResponse>(300, 1, (n, end) -> stubFor(stubs, n).put(put(n), end)).run();
+    failed +=
+        new Burst<TxnResponse>(10_000, 64, (n, end) -> stubFor(stubs, n).txn(createOrRead(n), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(16_000, 64, (n, end) -> one(stubs, n).range(get(n, false), end))
+        new Burst<RangeResponse>(
+                16_000, 64, (n, end) -> stubFor(stubs, n).range(get(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(300, 1, (n, end) -> one(stubs, n).range(get(n, false), end)).run();
-    failed +=
-        new Burst<RangeResponse>(8_000, 64, (n, end) -> one(stubs, n).range(get(n, true), end))
+        new Burst<RangeResponse>(300, 1, (n, end) -> stubFor(stubs, n).range(get(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(2_000, 16, (n, end) -> one(stubs, n).range(list(n), end)).run();
+        new Burst<RangeResponse>(8_000, 64, (n, end) -> stubFor(stubs, n).range(get(n, true), end))
+            .run();
+    failed +=
+        new Burst<RangeResponse>(2_000, 16, (n, end) -> stubFor(stubs, n).range(list(n), end))
+            .run();
     failed +=
         new Burst<DeleteRangeResponse>(
-                2_000, 64, (n, end) -> one(stubs, n).deleteRange(delete(n), end))
+                2_000, 64, (n, end) -> stubFor(stubs, n).deleteRange(delete(n), end))
             .run();
     failed +=
         new Burst<LeaseGrantResponse>(500, 16, (_, end) -> leases.leaseGrant(lease(), end)).run();
@@ -97,7 +101,7 @@ public final class TrainingLoad {
     return failed;
   }
 
-  private static KVGrpc.KVStub one(List<KVGrpc.KVStub> stubs, int n) {
+  private static KVGrpc.KVStub stubFor(List<KVGrpc.KVStub> stubs, int n) {
     return stubs.get(n % stubs.size());
   }
 

@@ -24,7 +24,7 @@ final class Actions {
   private final Mailbox<ConsensusEvent> consensus;
   private long widenedNanos;
   private long quorumWaitMillis;
-  private List<Long> rankedLast = List.of();
+  private List<Long> ineligibleVoters = List.of();
 
   Actions(Mailbox<ConsensusEvent> consensus) {
     this.consensus = consensus;
@@ -34,37 +34,37 @@ final class Actions {
   /// - Its quorum is too far away for the current timeout. Without the extension, no leader could
   ///   be elected to raise the timeout.
   /// - It is ineligible to lead. The other voters then get a head start of one election timeout.
-  void widenTimer(long self, long quorumRoundTripNanos, Timing inForce) {
+  void extendElectionTimer(long self, long quorumRoundTripNanos, Timing current) {
     long needed =
         Math.min(
             Math.max(
                 ROUND_TRIPS_PER_CAMPAIGN * quorumRoundTripNanos,
-                rankedLast.contains(self) ? 2 * inForce.electionNanos() : 0),
+                ineligibleVoters.contains(self) ? 2 * current.electionNanos() : 0),
             TimingFloor.ELECTION_NANOS_MAX);
-    long wanted = needed > inForce.electionNanos() ? needed : 0;
-    if (wanted != widenedNanos && feed(new Input.WidenTimer(wanted))) {
+    long wanted = needed > current.electionNanos() ? needed : 0;
+    if (wanted != widenedNanos && submit(new Input.WidenTimer(wanted))) {
       widenedNanos = wanted;
     }
   }
 
-  void awaitQuorum(long millis) {
-    if (millis != quorumWaitMillis && feed(new Input.AwaitQuorum(millis * NANOS_PER_MILLI))) {
+  void setQuorumWait(long millis) {
+    if (millis != quorumWaitMillis && submit(new Input.AwaitQuorum(millis * NANOS_PER_MILLI))) {
       quorumWaitMillis = millis;
     }
   }
 
-  void rankLast(List<Long> ineligible) {
-    if (!ineligible.equals(rankedLast) && feed(new Input.RankLast(ineligible))) {
-      rankedLast = ineligible;
+  void setIneligibleVoters(List<Long> ineligible) {
+    if (!ineligible.equals(ineligibleVoters) && submit(new Input.RankLast(ineligible))) {
+      ineligibleVoters = ineligible;
     }
   }
 
   /// The ineligible voters that were last sent to the consensus lane.
-  List<Long> rankedLast() {
-    return rankedLast;
+  List<Long> ineligibleVoters() {
+    return ineligibleVoters;
   }
 
-  void retime(RaftStatus status, io.coxswain.tempo.Timing to, String reason) {
+  void proposeTiming(RaftStatus status, io.coxswain.tempo.Timing to, String reason) {
     LOG.atInfo()
         .addKeyValue("timing", to)
         .addKeyValue("reason", reason)
@@ -80,7 +80,7 @@ final class Actions {
             status.term(), List.of(new Payload.Retiming(next, Bytes.EMPTY))));
   }
 
-  private boolean feed(Input input) {
+  private boolean submit(Input input) {
     return consensus.offerUrgent(new ConsensusEvent.Feed(input));
   }
 }

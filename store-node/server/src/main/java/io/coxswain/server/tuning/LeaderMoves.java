@@ -41,34 +41,34 @@ final class LeaderMoves {
   /// Starts a leader transfer if one is needed. Call it once per round.
   ///
   /// @param ineligible the voters that should not lead, including tie-breakers
-  void consider(
+  void maybeTransferLeadership(
       RaftStatus status,
       ClusterTelemetry cluster,
       Assessment assessment,
       List<Long> ineligible,
       long nowNanos) {
     boolean tieBreaker = cluster.isTieBreaker(status.id());
-    if (tieBreaker && cluster.leads() && status.term() != attemptTerm) {
+    if (tieBreaker && cluster.isLeader() && status.term() != attemptTerm) {
       allowedFromNanos = nowNanos;
     }
     // A tie-breaker transfers at once, so it cannot use the previous round's commit index to find
     // the voters that keep up.
     List<Long> caughtUp =
         tieBreaker
-            ? votersAt(status, status.commit())
-            : wellConnected(votersAt(status, commitBefore));
+            ? votersCaughtUpTo(status, status.commit())
+            : wellConnected(votersCaughtUpTo(status, commitBefore));
     commitBefore = status.commit();
     if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
       return;
     }
     Optional<Long> successor =
         tieBreaker
-            ? fullVoter(cluster, assessment, caughtUp)
-            : healthier(status, cluster, ineligible, caughtUp)
-                .or(() -> betterPlaced(cluster, assessment, caughtUp));
+            ? chooseNonTieBreaker(cluster, assessment, caughtUp)
+            : chooseHealthierVoter(status, cluster, ineligible, caughtUp)
+                .or(() -> chooseVoterInBetterSite(cluster, assessment, caughtUp));
     successor.ifPresent(id -> {
       attemptTerm = status.term();
-      allowedFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
+      allowedFromNanos = nowNanos + Fitness.TRANSFER_INTERVAL_MILLIS_MIN * NANOS_PER_MILLI;
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
     });
   }
@@ -80,7 +80,7 @@ final class LeaderMoves {
     return voters.stream().filter(id -> !ineligible.contains(id)).toList();
   }
 
-  private static Optional<Long> fullVoter(
+  private static Optional<Long> chooseNonTieBreaker(
       ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
     Optional<Long> successor =
         Fitness.successorOfTieBreaker(cluster, assessment.getUnfitIdsList(), caughtUp);
@@ -91,18 +91,18 @@ final class LeaderMoves {
     return successor;
   }
 
-  private static Optional<Long> healthier(
+  private static Optional<Long> chooseHealthierVoter(
       RaftStatus status, ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
-    List<Fitness.Heir> heirs =
+    List<Fitness.Heir> candidates =
         status.progress().entrySet().stream()
             .filter(peer -> caughtUp.contains(peer.getKey()))
-            .map(peer -> heir(status, peer.getKey(), peer.getValue()))
+            .map(peer -> candidate(status, peer.getKey(), peer.getValue()))
             .toList();
     Optional<Long> successor =
         Fitness.successor(
             cluster,
             ineligible,
-            heirs,
+            candidates,
             status.timing().current().electionNanos() / NANOS_PER_MILLI);
     successor.ifPresent(id ->
         LOG.atWarn()
@@ -111,11 +111,11 @@ final class LeaderMoves {
     return successor;
   }
 
-  private static Fitness.Heir heir(RaftStatus status, long id, RaftStatus.PeerProgress peer) {
+  private static Fitness.Heir candidate(RaftStatus status, long id, RaftStatus.PeerProgress peer) {
     return new Fitness.Heir(id, Math.min(peer.match(), status.commit()) > status.persisted());
   }
 
-  private static Optional<Long> betterPlaced(
+  private static Optional<Long> chooseVoterInBetterSite(
       ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
     if (assessment.getPlacement().getTarget().isEmpty()) {
       return Optional.empty();
@@ -132,7 +132,7 @@ final class LeaderMoves {
   }
 
   /// The other voters that respond and have the entries up to this index.
-  private static List<Long> votersAt(RaftStatus status, long index) {
+  private static List<Long> votersCaughtUpTo(RaftStatus status, long index) {
     return status.progress().entrySet().stream()
         .filter(peer ->
             !peer.getValue().learner()

@@ -51,7 +51,7 @@ public final class OwnTelemetry {
 
   /// @param queuedNanos how long the request for `status` waited for the consensus lane
   Telemetry.Builder read(RaftStatus status, long queuedNanos, long nowNanos) {
-    long applyNanos = queues.applyNanos(status, nowNanos);
+    long applyNanos = queues.measureApplyLagNanos(status, nowNanos);
     boolean isSettling =
         settling.update(
                 nowNanos,
@@ -60,7 +60,7 @@ public final class OwnTelemetry {
                 applyNanos > 0)
             || meters.warmingUp().get();
     onSettling.accept(isSettling);
-    meters.settling(isSettling);
+    meters.setSettling(isSettling);
     RunQueueMeter runQueue = meters.pauses().runQueue();
     Telemetry.Builder own =
         Telemetry.newBuilder()
@@ -73,7 +73,7 @@ public final class OwnTelemetry {
                     .setStoppedShare(runQueue.stoppedShare()))
             .setPauses(meters.pauses().peaks(nowNanos))
             .setContactDelays(meters.contact().delays(nowNanos))
-            .setTimerShare(meters.campaigns().timerShare(nowNanos))
+            .setTimerShare(meters.campaigns().electionTimerUsage(nowNanos))
             .addAllCampaigns(meters.campaigns().campaigns(nowNanos))
             .addAllStalls(meters.stalls().stalls(nowNanos))
             .setQueues(

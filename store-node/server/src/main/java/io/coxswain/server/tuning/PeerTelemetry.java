@@ -21,30 +21,31 @@ final class PeerTelemetry {
   /// the gaps between its responses.
   private static final long KEEP_NANOS = 30_000_000_000L;
 
-  private final Map<Long, Answer> answers = new HashMap<>();
+  private final Map<Long, Answer> responses = new HashMap<>();
 
-  private record Answer(long askedNanos, Telemetry telemetry) {}
+  private record Answer(long requestedNanos, Telemetry telemetry) {}
 
-  void add(long member, long askedNanos, Telemetry telemetry) {
-    answers.merge(
+  void add(long member, long requestedNanos, Telemetry telemetry) {
+    responses.merge(
         member,
-        new Answer(askedNanos, telemetry),
-        (one, other) -> other.askedNanos - one.askedNanos > 0 ? other : one);
+        new Answer(requestedNanos, telemetry),
+        (one, other) -> other.requestedNanos - one.requestedNanos > 0 ? other : one);
   }
 
   /// Combines the peers' telemetry with this member's, after evicting expired entries.
-  ClusterTelemetry with(Telemetry own, RaftStatus status, List<Member> members, long nowNanos) {
-    answers
+  ClusterTelemetry combineWith(
+      Telemetry own, RaftStatus status, List<Member> members, long nowNanos) {
+    responses
         .entrySet()
-        .removeIf(answer ->
-            nowNanos - answer.getValue().askedNanos > KEEP_NANOS
-                || !status.conf().contains(answer.getKey()));
+        .removeIf(response ->
+            nowNanos - response.getValue().requestedNanos > KEEP_NANOS
+                || !status.conf().contains(response.getKey()));
     NavigableMap<Long, Telemetry> all = new TreeMap<>(Map.of(status.id(), own));
-    answers.forEach((id, answer) ->
+    responses.forEach((id, response) ->
         all.put(
             id,
-            answer.telemetry.toBuilder()
-                .setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - answer.askedNanos))
+            response.telemetry.toBuilder()
+                .setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - response.requestedNanos))
                 .build()));
     Map<Long, Site> sites =
         members.stream()

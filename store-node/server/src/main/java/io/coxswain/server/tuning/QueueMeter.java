@@ -30,7 +30,7 @@ public final class QueueMeter {
   }
 
   /// How long committed entries have waited to be applied. Call it once per round.
-  long applyNanos(RaftStatus status, long nowNanos) {
+  long measureApplyLagNanos(RaftStatus status, long nowNanos) {
     if (status.applied() >= dueIndex || status.installingSnapshot()) {
       dueIndex = Math.min(status.commit(), status.persisted());
       dueNanos = nowNanos;

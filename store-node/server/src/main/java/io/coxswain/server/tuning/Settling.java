@@ -24,7 +24,7 @@ final class Settling {
   private static final long CATCH_UP_NANOS_MAX = Duration.ofMinutes(5).toNanos();
 
   private final long startNanos;
-  private long ledNanos;
+  private long lastLeaderSeenNanos;
   private long rejoinedNanos;
   private long keptPaceSinceNanos;
   private boolean rejoining = true;
@@ -32,7 +32,7 @@ final class Settling {
 
   Settling(long startNanos) {
     this.startNanos = startNanos;
-    this.ledNanos = startNanos;
+    this.lastLeaderSeenNanos = startNanos;
     this.rejoinedNanos = startNanos;
     this.keptPaceSinceNanos = startNanos;
   }
@@ -42,9 +42,9 @@ final class Settling {
   /// @param behind whether entries that were committed in the previous round still wait to be applied
   boolean update(long nowNanos, boolean hasLeader, boolean installingSnapshot, boolean behind) {
     if (hasLeader) {
-      ledNanos = nowNanos;
+      lastLeaderSeenNanos = nowNanos;
     }
-    if (installingSnapshot || nowNanos - ledNanos > CUT_OFF_NANOS) {
+    if (installingSnapshot || nowNanos - lastLeaderSeenNanos > CUT_OFF_NANOS) {
       rejoining = true;
       rejoinedNanos = nowNanos;
       keptPaceSinceNanos = nowNanos;

@@ -53,9 +53,9 @@ public final class Tuner implements Lane<Tuner.Event> {
   private final PeerTelemetry others = new PeerTelemetry();
   private volatile Telemetry telemetry = Telemetry.getDefaultInstance();
   private volatile Assessment assessment;
-  private long lookAtNanos;
+  private long nextCheckNanos;
   private long roundNanos;
-  private boolean asking;
+  private boolean statusRequested;
   private long membershipIndex;
   private boolean membershipChanged;
 
@@ -89,7 +89,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     this.member = member;
     this.clock = clock;
     this.roundNanos = clock.nanoTime();
-    this.lookAtNanos = roundNanos + ROUND_NANOS;
+    this.nextCheckNanos = roundNanos + ROUND_NANOS;
     this.history = new TuningHistory(member.measured().meters(), clock);
     this.actions = new Actions(member.consensus());
     this.moves = new LeaderMoves(member.consensus(), member.health(), roundNanos);
@@ -133,7 +133,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Described(RaftStatus status, long askedNanos) -> round(status, askedNanos);
+      case Described(RaftStatus status, long askedNanos) -> runRound(status, askedNanos);
       case Answered(long from, long askedNanos, Telemetry theirs) -> {
         others.add(from, askedNanos, theirs);
         publish(assessment, theirs.getPolicy());
@@ -152,13 +152,13 @@ public final class Tuner implements Lane<Tuner.Event> {
 
   @Override
   public long nextDeadlineNanos() {
-    return lookAtNanos;
+    return nextCheckNanos;
   }
 
   @Override
   public void onDeadline() {
     long now = clock.nanoTime();
-    lookAtNanos = now + STALL_NANOS;
+    nextCheckNanos = now + STALL_NANOS;
     if (now - roundNanos > ROUND_NANOS - STALL_NANOS / 2
         || member.measured().meters().disk().oldestUnsyncedNanos() > STALL_NANOS
         || leadsAsTieBreaker()) {
@@ -181,15 +181,15 @@ public final class Tuner implements Lane<Tuner.Event> {
   /// Requests the Raft status. The request is queued with client requests, so its latency measures
   /// their queueing delay.
   private void beginRound(long nowNanos) {
-    if (!asking) {
-      CompletableFuture<RaftStatus> answer = new CompletableFuture<>();
-      var _ = answer.thenAccept(status -> own.offerUrgent(new Described(status, nowNanos)));
-      asking = member.consensus().offer(new ConsensusEvent.Describe(answer));
+    if (!statusRequested) {
+      CompletableFuture<RaftStatus> response = new CompletableFuture<>();
+      var _ = response.thenAccept(status -> own.offerUrgent(new Described(status, nowNanos)));
+      statusRequested = member.consensus().offer(new ConsensusEvent.Describe(response));
     }
   }
 
-  private void round(RaftStatus status, long askedNanos) {
-    asking = false;
+  private void runRound(RaftStatus status, long askedNanos) {
+    statusRequested = false;
     long now = clock.nanoTime();
     // Cap the elapsed time, because this member observed nothing while it was paused.
     long elapsed = Math.min(now - roundNanos, 2 * ROUND_NANOS);
@@ -201,13 +201,13 @@ public final class Tuner implements Lane<Tuner.Event> {
             .setPolicy(assessment.getPolicy())
             .build();
     history.record(status, telemetry, assessment.getChange());
-    member.deadlines().measured(status, telemetry.getLinksList());
+    member.deadlines().updateRoundTrips(status, telemetry.getLinksList());
     membershipChanged = status.conf().index() != membershipIndex;
     membershipIndex = status.conf().index();
     if (!status.conf().isVoter(status.id())) {
       return;
     }
-    actions.widenTimer(
+    actions.extendElectionTimer(
         status.id(),
         QuorumDistance.roundTripNanos(status.conf(), status.id(), telemetry.getLinksList()),
         status.timing().current());
@@ -215,15 +215,15 @@ public final class Tuner implements Lane<Tuner.Event> {
       assess(status, elapsed, now);
       telemetry.getLinksList().stream()
           .filter(LinkTelemetry::getConnected)
-          .forEach(link -> ask(link.getMemberId(), now));
+          .forEach(link -> requestTelemetry(link.getMemberId(), now));
     }
-    actions.awaitQuorum(StallHistory.quorumWaitMillis(assessment));
-    member.measured().meters().contact().expect(usualGapNanos(status));
+    actions.setQuorumWait(StallHistory.quorumWaitMillis(assessment));
+    member.measured().meters().contact().setExpectedGap(expectedGapNanos(status));
   }
 
   /// The expected gap in quorum contact until the next round. It assumes the worst case: a newly
   /// proposed heartbeat interval takes effect, and the quorum needs the farthest voter.
-  private long usualGapNanos(RaftStatus status) {
+  private long expectedGapNanos(RaftStatus status) {
     var timing = status.timing().current();
     long proposed =
         assessment.getChange().getEpoch() > timing.epoch()
@@ -240,9 +240,10 @@ public final class Tuner implements Lane<Tuner.Event> {
   }
 
   private void assess(RaftStatus status, long elapsedNanos, long nowNanos) {
-    ClusterTelemetry cluster = others.with(telemetry, status, member.members().get(), nowNanos);
+    ClusterTelemetry cluster =
+        others.combineWith(telemetry, status, member.members().get(), nowNanos);
     boolean settling = cluster.voters().stream().anyMatch(cluster::isSettling);
-    member.measured().meters().contact().settling(settling);
+    member.measured().meters().contact().setSettling(settling);
     var timing = status.timing().current();
     boolean changing =
         membershipChanged
@@ -260,11 +261,14 @@ public final class Tuner implements Lane<Tuner.Event> {
                 clock.wallMillis())
             .assess(assessment);
     publish(result.assessment(), assessment.getPolicy());
-    result.change().ifPresent(to -> actions.retime(status, to, assessment.getChange().getReason()));
-    moves.consider(status, cluster, assessment, actions.rankedLast(), nowNanos);
+    result
+        .change()
+        .ifPresent(to -> actions.proposeTiming(status, to, assessment.getChange().getReason()));
+    moves.maybeTransferLeadership(
+        status, cluster, assessment, actions.ineligibleVoters(), nowNanos);
   }
 
-  private void ask(long peer, long nowNanos) {
+  private void requestTelemetry(long peer, long nowNanos) {
     var _ =
         member
             .peers()
@@ -272,21 +276,21 @@ public final class Tuner implements Lane<Tuner.Event> {
             .thenAccept(theirs -> own.offer(new Answered(peer, nowNanos, theirs)));
   }
 
-  /// @param heard a received policy, which replaces the current one if it is newer and valid
-  private void publish(Assessment next, TimingPolicy heard) {
+  /// @param received a received policy, which replaces the current one if it is newer and valid
+  private void publish(Assessment next, TimingPolicy received) {
     Assessment before = assessment;
-    boolean newer = heard.getVersion() > before.getPolicy().getVersion() && isSound(heard);
-    assessment = next.toBuilder().setPolicy(newer ? heard : before.getPolicy()).build();
-    actions.rankLast(
+    boolean newer = received.getVersion() > before.getPolicy().getVersion() && isValid(received);
+    assessment = next.toBuilder().setPolicy(newer ? received : before.getPolicy()).build();
+    actions.setIneligibleVoters(
         Stream.concat(next.getUnfitIdsList().stream(), tieBreakers().stream()).distinct().toList());
     FindingLog.changes(Findings.of(before), Findings.of(next));
   }
 
-  private static boolean isSound(TimingPolicy policy) {
+  private static boolean isValid(TimingPolicy policy) {
     try {
       var _ = Assessor.bounds(policy);
       return true;
-    } catch (IllegalArgumentException unsound) {
+    } catch (IllegalArgumentException invalid) {
       return false;
     }
   }

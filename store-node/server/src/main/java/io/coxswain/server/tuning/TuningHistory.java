@@ -48,15 +48,15 @@ public final class TuningHistory {
   ///
   /// @param proposal the last change that the leader's planner asked for
   void record(RaftStatus status, Telemetry own, TimingProposal proposal) {
-    measured(own);
+    recordSample(own);
     // Until it hears a leader, a member that has just started may hold timeouts that the cluster
     // replaced long ago.
     if (status.leader() != MemberId.NONE) {
-      inForce(status.timing().current(), proposal);
+      recordTiming(status.timing().current(), proposal);
     }
   }
 
-  synchronized void measured(Telemetry own) {
+  synchronized void recordSample(Telemetry own) {
     long now = clock.nanoTime();
     boolean open =
         !samples.isEmpty() && samples.getLast().value().getDurationMillis() < INTERVAL.toMillis();
@@ -94,7 +94,7 @@ public final class TuningHistory {
         sample.addRoundTrips(RoundTripSample.newBuilder().setMemberId(member).setMillis(millis)));
   }
 
-  synchronized void inForce(Timing timing, TimingProposal proposal) {
+  synchronized void recordTiming(Timing timing, TimingProposal proposal) {
     long now = clock.nanoTime();
     if (epochs.isEmpty() || epochs.getLast().value().getEpoch() != timing.epoch()) {
       epochs.add(

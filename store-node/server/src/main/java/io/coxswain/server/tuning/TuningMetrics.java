@@ -24,22 +24,22 @@ public final class TuningMetrics {
 
   /// Registers the metrics, which are computed on each scrape.
   public static void bind(Metrics metrics, long memberId, Tuner tuner, CampaignLog campaigns) {
-    metrics.compute(
+    metrics.registerCallback(
         Metric.TIMING_TARGET,
         () -> tuner.assessment().getTarget().getElectionMillis() / MILLIS_PER_SECOND);
-    metrics.compute(
+    metrics.registerCallback(
         Metric.UNFIT, () -> tuner.assessment().getUnfitIdsList().contains(memberId) ? 1 : 0);
     for (Cause cause : Cause.values()) {
-      metrics.compute(
+      metrics.registerCallback(
           Metric.FINDING,
           () ->
               tuner.assessment().getFindingsList().stream()
-                  .filter(finding -> finding.getCause().equals(cause.word()))
+                  .filter(finding -> finding.getCause().equals(cause.label()))
                   .mapToDouble(TuningMetrics::severity)
                   .sum(),
-          cause.word());
+          cause.label());
     }
-    metrics.computeEach(
+    metrics.registerMultiCallback(
         Metric.CULPRIT,
         () ->
             Findings.of(tuner.assessment()).stream()
@@ -50,7 +50,7 @@ public final class TuningMetrics {
                         Math::max)));
     for (Campaign.Trigger trigger :
         EnumSet.complementOf(EnumSet.of(Campaign.Trigger.UNRECOGNIZED))) {
-      metrics.compute(
+      metrics.registerCallback(
           Metric.CAMPAIGNS,
           () -> (double) campaigns.count(trigger),
           trigger.name().toLowerCase(Locale.ROOT));
@@ -63,27 +63,28 @@ public final class TuningMetrics {
   }
 
   private static void bind(Metrics metrics, Supplier<Telemetry> own) {
-    metrics.compute(Metric.TIMER_SHARE, () -> own.get().getTimerShare());
-    metrics.compute(Metric.THROTTLED, () -> own.get().getHost().getThrottledShare());
-    metrics.compute(Metric.RUN_QUEUE, () -> own.get().getHost().getRunQueueShare());
-    metrics.compute(Metric.STEAL, () -> own.get().getHost().getStealShare());
-    metrics.compute(Metric.PRESSURE, () -> own.get().getHost().getCpuPressure(), "cpu");
-    metrics.compute(Metric.PRESSURE, () -> own.get().getHost().getIoPressure(), "io");
-    metrics.compute(Metric.PRESSURE, () -> own.get().getHost().getMemoryPressure(), "memory");
-    metrics.compute(
+    metrics.registerCallback(Metric.TIMER_SHARE, () -> own.get().getTimerShare());
+    metrics.registerCallback(Metric.THROTTLED, () -> own.get().getHost().getThrottledShare());
+    metrics.registerCallback(Metric.RUN_QUEUE, () -> own.get().getHost().getRunQueueShare());
+    metrics.registerCallback(Metric.STEAL, () -> own.get().getHost().getStealShare());
+    metrics.registerCallback(Metric.PRESSURE, () -> own.get().getHost().getCpuPressure(), "cpu");
+    metrics.registerCallback(Metric.PRESSURE, () -> own.get().getHost().getIoPressure(), "io");
+    metrics.registerCallback(
+        Metric.PRESSURE, () -> own.get().getHost().getMemoryPressure(), "memory");
+    metrics.registerCallback(
         Metric.QUEUE_AGE,
         () -> own.get().getQueues().getConsensusMillis() / MILLIS_PER_SECOND,
         "consensus");
-    metrics.compute(
+    metrics.registerCallback(
         Metric.QUEUE_AGE,
         () -> own.get().getQueues().getApplyMillis() / MILLIS_PER_SECOND,
         "apply");
-    metrics.compute(
+    metrics.registerCallback(
         Metric.QUEUE_AGE,
         () -> own.get().getQueues().getWriteMillis() / MILLIS_PER_SECOND,
         "write");
 
-    metrics.computeEach(
+    metrics.registerMultiCallback(
         Metric.DISTANCE,
         () ->
             own.get().getLinksList().stream()
@@ -92,7 +93,7 @@ public final class TuningMetrics {
                     Collectors.toMap(
                         link -> List.of(MemberId.format(link.getMemberId())),
                         link -> link.getRoundTripMillis() / MILLIS_PER_SECOND)));
-    metrics.computeEach(
+    metrics.registerMultiCallback(
         Metric.TCP_ROUND_TRIP,
         () ->
             own.get().getLinksList().stream()

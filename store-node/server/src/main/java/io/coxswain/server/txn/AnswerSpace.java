@@ -14,13 +14,13 @@ public final class AnswerSpace {
   public static final AnswerSpace NONE = new AnswerSpace(null);
 
   /// The remaining budget; null if no further read is included in the response.
-  private @Nullable ReadCost left;
+  private @Nullable ReadCost remaining;
 
   private boolean exceeded;
-  private long takenBytes;
+  private long reservedBytes;
 
   private AnswerSpace(@Nullable ReadCost left) {
-    this.left = left;
+    this.remaining = left;
   }
 
   /// Creates a budget. It allows twice the time that was allowed at proposal, because the range may
@@ -30,26 +30,26 @@ public final class AnswerSpace {
   }
 
   /// Deducts the cost of a query from the budget. Returns false if the read must be skipped.
-  boolean fits(WriteTxn txn, RangeQuery query) {
-    ReadCost before = left;
+  boolean tryReserve(WriteTxn txn, RangeQuery query) {
+    ReadCost before = remaining;
     if (before == null) {
       return false;
     }
     try {
       ReadCost cost = txn.cost(query, before);
-      left = before.minus(cost);
-      takenBytes += cost.bytes();
+      remaining = before.minus(cost);
+      reservedBytes += cost.bytes();
       return true;
     } catch (KvReads.AnswerTooLarge _) {
       exceeded = true;
-      left = null;
+      remaining = null;
       return false;
     }
   }
 
   /// Returns the memory reserved for the response so far.
-  public long takenBytes() {
-    return takenBytes;
+  public long reservedBytes() {
+    return reservedBytes;
   }
 
   /// Whether a read exceeded the budget. The response is then incomplete and must be discarded.

@@ -20,29 +20,29 @@ public final class Comparison {
   /// Whether the comparison is true at a revision.
   ///
   /// @param revision 0 for the current revision
-  public static boolean holds(Ranges keys, long revision, Compare compare) {
+  public static boolean evaluate(Ranges keys, long revision, Compare compare) {
     boolean[] any = {false};
     boolean all =
         keys.visit(
             query(compare, revision),
             keyValue -> {
               any[0] = true;
-              return holds(compare, keyValue);
+              return evaluate(compare, keyValue);
             });
     return any[0]
         ? all
         : compare.getTarget() != Compare.CompareTarget.VALUE
-            && holds(compare, KeyValue.getDefaultInstance());
+            && evaluate(compare, KeyValue.getDefaultInstance());
   }
 
-  /// Estimates the worst-case time of [#holds], as in [KvReads#visitNanos].
+  /// Estimates the worst-case time of [#evaluate], as in [KvReads#estimateVisitNanos].
   ///
   /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
-  public static long nanos(KvReads keys, Compare compare, long nanosMax) {
-    return keys.visitNanos(query(compare, 0), nanosMax);
+  public static long estimateNanos(KvReads keys, Compare compare, long nanosMax) {
+    return keys.estimateVisitNanos(query(compare, 0), nanosMax);
   }
 
-  private static boolean holds(Compare compare, KeyValue keyValue) {
+  private static boolean evaluate(Compare compare, KeyValue keyValue) {
     int order =
         switch (compare.getTarget()) {
           case VERSION -> Long.compare(keyValue.getVersion(), compare.getVersion());

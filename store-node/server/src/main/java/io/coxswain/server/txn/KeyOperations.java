@@ -30,7 +30,7 @@ public final class KeyOperations {
   }
 
   /// Returns the error for a put that the current state does not allow, or else empty.
-  public Optional<WireError> refusal(WriteTxn txn, PutRequest put) {
+  public Optional<WireError> validate(WriteTxn txn, PutRequest put) {
     if (put.getLease() != 0 && !leases.exists(put.getLease())) {
       return Optional.of(WireError.LEASE_NOT_FOUND);
     }
@@ -41,7 +41,7 @@ public final class KeyOperations {
   }
 
   /// Returns the error for a range whose revision is unreadable, or else empty.
-  Optional<WireError> refusal(WriteTxn txn, RangeRequest range) {
+  Optional<WireError> validate(WriteTxn txn, RangeRequest range) {
     try {
       txn.checkReadable(range.getRevision());
       return Optional.empty();
@@ -52,25 +52,27 @@ public final class KeyOperations {
     }
   }
 
-  public PutResponse.Builder put(WriteTxn txn, PutRequest put, AnswerSpace answer) {
+  public PutResponse.Builder put(WriteTxn txn, PutRequest put, AnswerSpace responseSpace) {
     ByteString value = put.getValue();
     long lease = put.getLease();
     if (put.getIgnoreValue() || put.getIgnoreLease()) {
-      KeyValue now = txn.get(put.getKey()).orElseThrow();
-      value = put.getIgnoreValue() ? now.getValue() : value;
-      lease = put.getIgnoreLease() ? now.getLease() : lease;
+      KeyValue current = txn.get(put.getKey()).orElseThrow();
+      value = put.getIgnoreValue() ? current.getValue() : value;
+      lease = put.getIgnoreLease() ? current.getLease() : lease;
     }
     PutResponse.Builder response = PutResponse.newBuilder();
-    boolean previous = put.getPrevKv() && answer.fits(txn, RangeQuery.ofKey(put.getKey()));
+    boolean previous =
+        put.getPrevKv() && responseSpace.tryReserve(txn, RangeQuery.ofKey(put.getKey()));
     txn.put(put.getKey(), value, lease, previous).ifPresent(response::setPrevKv);
     return response;
   }
 
   public DeleteRangeResponse.Builder deleteRange(
-      WriteTxn txn, DeleteRangeRequest delete, AnswerSpace answer) {
+      WriteTxn txn, DeleteRangeRequest delete, AnswerSpace responseSpace) {
     boolean previous =
         delete.getPrevKv()
-            && answer.fits(txn, RangeQuery.ofRange(delete.getKey(), delete.getRangeEnd()));
+            && responseSpace.tryReserve(
+                txn, RangeQuery.ofRange(delete.getKey(), delete.getRangeEnd()));
     WriteTxn.Deleted deleted = txn.deleteRange(delete.getKey(), delete.getRangeEnd(), previous);
     return DeleteRangeResponse.newBuilder()
         .setDeleted(deleted.count())
@@ -78,13 +80,13 @@ public final class KeyOperations {
   }
 
   /// Reads a range, unless the response does not need it or has no space for it.
-  RangeResponse range(WriteTxn txn, RangeRequest range, AnswerSpace answer) {
-    RangeQuery query = RangeTranslation.query(range);
-    if (!answer.fits(txn, query)) {
+  RangeResponse range(WriteTxn txn, RangeRequest range, AnswerSpace responseSpace) {
+    RangeQuery query = RangeTranslation.toQuery(range);
+    if (!responseSpace.tryReserve(txn, query)) {
       return RangeResponse.getDefaultInstance();
     }
     RangeAnswer found = txn.range(query);
-    return RangeTranslation.response(found, headerAt(found.revision()));
+    return RangeTranslation.toResponse(found, headerAt(found.revision()));
   }
 
   /// Returns the header of a response inside a transaction, which has only the revision.

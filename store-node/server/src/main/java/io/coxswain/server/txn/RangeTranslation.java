@@ -16,7 +16,7 @@ public final class RangeTranslation {
   private RangeTranslation() {}
 
   /// @param request must have been validated
-  public static RangeQuery query(RangeRequest request) {
+  public static RangeQuery toQuery(RangeRequest request) {
     return new RangeQuery(
         request.getKey(),
         request.getRangeEnd(),
@@ -33,12 +33,12 @@ public final class RangeTranslation {
             request.getMaxCreateRevision()));
   }
 
-  public static RangeResponse response(RangeAnswer answer, ResponseHeader header) {
+  public static RangeResponse toResponse(RangeAnswer result, ResponseHeader header) {
     return RangeResponse.newBuilder()
         .setHeader(header)
-        .addAllKvs(answer.keyValues())
-        .setMore(answer.more())
-        .setCount(answer.count())
+        .addAllKvs(result.keyValues())
+        .setMore(result.more())
+        .setCount(result.count())
         .build();
   }
 

@@ -37,41 +37,41 @@ public final class ReadOnlyTxn {
   /// Executes the transaction. The response header has only the revision.
   ///
   /// @throws RequestFailed if a range requests a compacted or future revision
-  public static TxnResponse answer(KvReads kv, TxnRequest request) {
+  public static TxnResponse execute(KvReads kv, TxnRequest request) {
     while (true) {
       long revision = kv.currentRevision();
       try {
-        return answerAt(revision, kv, request);
-      } catch (KvReads.RevisionCompacted overtaken) {
+        return executeAt(revision, kv, request);
+      } catch (KvReads.RevisionCompacted compacted) {
         if (kv.compactedRevision() <= revision) {
-          throw overtaken;
+          throw compacted;
         }
         // The revision was compacted during the read, so retry at the current one.
       }
     }
   }
 
-  private static TxnResponse answerAt(long revision, KvReads kv, TxnRequest request) {
+  private static TxnResponse executeAt(long revision, KvReads kv, TxnRequest request) {
     boolean succeeded =
         request.getCompareList().stream()
-            .allMatch(compare -> Comparison.holds(kv::visit, revision, compare));
+            .allMatch(compare -> Comparison.evaluate(kv::visit, revision, compare));
     List<RequestOp> branch = succeeded ? request.getSuccessList() : request.getFailureList();
-    branch.forEach(operation -> refuseUnreadable(kv, revision, operation.getRequestRange()));
+    branch.forEach(operation -> requireReadable(kv, revision, operation.getRequestRange()));
     TxnResponse.Builder response =
         TxnResponse.newBuilder().setHeader(headerAt(revision)).setSucceeded(succeeded);
     for (RequestOp operation : branch) {
       RangeRequest range = operation.getRequestRange();
       RangeRequest pinned =
           range.getRevision() <= 0 ? range.toBuilder().setRevision(revision).build() : range;
-      RangeAnswer answer = kv.range(RangeTranslation.query(pinned));
+      RangeAnswer result = kv.range(RangeTranslation.toQuery(pinned));
       response.addResponses(
           ResponseOp.newBuilder()
-              .setResponseRange(RangeTranslation.response(answer, headerAt(revision))));
+              .setResponseRange(RangeTranslation.toResponse(result, headerAt(revision))));
     }
     return response.build();
   }
 
-  private static void refuseUnreadable(KvReads kv, long current, RangeRequest range) {
+  private static void requireReadable(KvReads kv, long current, RangeRequest range) {
     if (range.getRevision() > current) {
       throw new RequestFailed(WireError.FUTURE_REV);
     }

@@ -55,16 +55,16 @@ public final class TenantDemand {
   }
 
   /// The limits on bytes and keys that the request would exceed.
-  public List<TenantExcess> excesses() {
+  public List<TenantExcess> exceededLimits() {
     List<TenantExcess> excesses = new ArrayList<>();
-    puts.forEach((tenant, own) -> {
+    puts.forEach((tenant, tenantPuts) -> {
       TenantSpace.Usage usage = space.usageOf(tenant);
-      if (TenantResource.BYTES.exceeds(tenant, usage.bytes() + bytesOf(own))) {
+      if (TenantResource.BYTES.exceeds(tenant, usage.bytes() + bytesOf(tenantPuts))) {
         excesses.add(new TenantExcess(tenant, TenantResource.BYTES));
       }
       // Look up the keys only if the tenant is close to its limit.
-      if (TenantResource.KEYS.exceeds(tenant, usage.keys() + own.size())) {
-        long added = createdKeys(own) - deletedKeys(tenant);
+      if (TenantResource.KEYS.exceeds(tenant, usage.keys() + tenantPuts.size())) {
+        long added = createdKeys(tenantPuts) - deletedKeys(tenant);
         if (added > 0 && TenantResource.KEYS.exceeds(tenant, usage.keys() + added)) {
           excesses.add(new TenantExcess(tenant, TenantResource.KEYS));
         }
@@ -76,13 +76,13 @@ public final class TenantDemand {
   /// The tenants with a limit on bytes or keys for which the request would create a key.
   public Stream<Tenant> tenantsWithNewKeys() {
     return puts.entrySet().stream()
-        .filter(own -> createdKeys(own.getValue()) > 0)
+        .filter(tenantPuts -> createdKeys(tenantPuts.getValue()) > 0)
         .map(Map.Entry::getKey);
   }
 
-  private long bytesOf(List<PutRequest> own) {
+  private long bytesOf(List<PutRequest> tenantPuts) {
     long bytes = 0;
-    for (PutRequest put : own) {
+    for (PutRequest put : tenantPuts) {
       bytes += RECORD_OVERHEAD;
       bytes +=
           put.getIgnoreValue()
@@ -93,8 +93,8 @@ public final class TenantDemand {
   }
 
   /// A put may follow an open-ended deletion that covers its key, and then creates the key again.
-  private long createdKeys(List<PutRequest> own) {
-    return own.stream()
+  private long createdKeys(List<PutRequest> tenantPuts) {
+    return tenantPuts.stream()
         .map(PutRequest::getKey)
         .filter(key -> space.storedBytes(key) == 0 || deleted.contains(key))
         .count();

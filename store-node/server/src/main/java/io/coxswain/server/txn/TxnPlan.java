@@ -31,15 +31,15 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     record Nested(TxnPlan plan) implements Step {}
   }
 
-  public static TxnPlan choose(WriteTxn before, TxnRequest request) {
+  public static TxnPlan chooseBranches(WriteTxn before, TxnRequest request) {
     boolean succeeded =
         request.getCompareList().stream()
-            .allMatch(compare -> Comparison.holds(before::visit, 0, compare));
+            .allMatch(compare -> Comparison.evaluate(before::visit, 0, compare));
     List<Step> steps = new ArrayList<>();
     for (RequestOp operation : succeeded ? request.getSuccessList() : request.getFailureList()) {
       steps.add(
           operation.hasRequestTxn()
-              ? new Step.Nested(choose(before, operation.getRequestTxn()))
+              ? new Step.Nested(chooseBranches(before, operation.getRequestTxn()))
               : new Step.Operation(operation));
     }
     return new TxnPlan(succeeded, List.copyOf(steps));
@@ -50,19 +50,20 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   /// etcd's overlap check accepts a put after an open-ended deletion that covers its key. Such a
   /// put is rejected here if it sets `ignore_value` or `ignore_lease`, because the key is deleted
   /// by then.
-  public Optional<WireError> refusal(WriteTxn before, KeyOperations keys) {
+  public Optional<WireError> validate(WriteTxn before, KeyOperations keys) {
     ByteString deletedFrom = null;
     for (RequestOp operation : operations().toList()) {
-      Optional<WireError> refusal = refusal(before, keys, operation);
-      if (refusal.isPresent()) {
-        return refusal;
+      Optional<WireError> error = validate(before, keys, operation);
+      if (error.isPresent()) {
+        return error;
       }
       PutRequest put = operation.getRequestPut();
-      if ((put.getIgnoreValue() || put.getIgnoreLease()) && isAmong(put.getKey(), deletedFrom)) {
+      if ((put.getIgnoreValue() || put.getIgnoreLease())
+          && isAtOrAfter(put.getKey(), deletedFrom)) {
         return Optional.of(WireError.KEY_NOT_FOUND);
       }
       DeleteRangeRequest delete = operation.getRequestDeleteRange();
-      if (delete.getRangeEnd().equals(NO_END) && !isAmong(delete.getKey(), deletedFrom)) {
+      if (delete.getRangeEnd().equals(NO_END) && !isAtOrAfter(delete.getKey(), deletedFrom)) {
         deletedFrom = delete.getKey();
       }
     }
@@ -70,7 +71,7 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   /// @param from the start of an open-ended range; null for no range
-  private static boolean isAmong(ByteString key, @Nullable ByteString from) {
+  private static boolean isAtOrAfter(ByteString key, @Nullable ByteString from) {
     return from != null && ByteString.unsignedLexicographicalComparator().compare(key, from) >= 0;
   }
 
@@ -86,8 +87,8 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
 
   /// Executes the plan. The caller sets the response header, once the final revision is known.
   ///
-  /// @param answer the budget for the data that is read
-  public TxnResponse.Builder execute(WriteTxn txn, KeyOperations keys, AnswerSpace answer) {
+  /// @param responseSpace the budget for the data that is read
+  public TxnResponse.Builder execute(WriteTxn txn, KeyOperations keys, AnswerSpace responseSpace) {
     TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
     for (Step step : steps) {
       response.addResponses(
@@ -96,26 +97,26 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
                 ResponseOp.newBuilder()
                     .setResponseTxn(
                         // As in etcd, a nested transaction has an empty header.
-                        plan.execute(txn, keys, answer).setHeader(KeyOperations.headerAt(0)))
+                        plan.execute(txn, keys, responseSpace).setHeader(KeyOperations.headerAt(0)))
                     .build();
-            case Step.Operation(RequestOp request) -> execute(txn, keys, request, answer);
+            case Step.Operation(RequestOp request) -> execute(txn, keys, request, responseSpace);
           });
     }
     return response;
   }
 
-  private static Optional<WireError> refusal(
+  private static Optional<WireError> validate(
       WriteTxn before, KeyOperations keys, RequestOp operation) {
     return switch (operation.getRequestCase()) {
-      case REQUEST_RANGE -> keys.refusal(before, operation.getRequestRange());
-      case REQUEST_PUT -> keys.refusal(before, operation.getRequestPut());
+      case REQUEST_RANGE -> keys.validate(before, operation.getRequestRange());
+      case REQUEST_PUT -> keys.validate(before, operation.getRequestPut());
       case REQUEST_DELETE_RANGE, REQUEST_TXN, REQUEST_NOT_SET -> Optional.empty();
     };
   }
 
   /// Copies a put's key and value, which otherwise alias the bytes of the whole log entry. Caches
   /// account only for the put, so they must not retain the comparisons and the other branch.
-  private static PutRequest copied(PutRequest put) {
+  private static PutRequest copyOf(PutRequest put) {
     return put.toBuilder()
         .setKey(ByteString.copyFrom(put.getKey().asReadOnlyByteBuffer()))
         .setValue(ByteString.copyFrom(put.getValue().asReadOnlyByteBuffer()))
@@ -123,17 +124,17 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   private static ResponseOp execute(
-      WriteTxn txn, KeyOperations keys, RequestOp operation, AnswerSpace answer) {
+      WriteTxn txn, KeyOperations keys, RequestOp operation, AnswerSpace responseSpace) {
     ResponseOp.Builder response = ResponseOp.newBuilder();
     switch (operation.getRequestCase()) {
       case REQUEST_RANGE ->
-          response.setResponseRange(keys.range(txn, operation.getRequestRange(), answer));
+          response.setResponseRange(keys.range(txn, operation.getRequestRange(), responseSpace));
       case REQUEST_PUT -> {
-        var put = keys.put(txn, copied(operation.getRequestPut()), answer);
+        var put = keys.put(txn, copyOf(operation.getRequestPut()), responseSpace);
         response.setResponsePut(put.setHeader(KeyOperations.headerAt(txn.revision())));
       }
       case REQUEST_DELETE_RANGE -> {
-        var deleted = keys.deleteRange(txn, operation.getRequestDeleteRange(), answer);
+        var deleted = keys.deleteRange(txn, operation.getRequestDeleteRange(), responseSpace);
         response.setResponseDeleteRange(deleted.setHeader(KeyOperations.headerAt(txn.revision())));
       }
       case REQUEST_TXN -> throw new IllegalStateException("a nested transaction has its own plan");

@@ -36,15 +36,19 @@ public final class TrafficSample {
   }
 
   /// @param key null if the request has no key
-  public synchronized void call(
-      Client client, String method, @Nullable ByteString key, long requestBytes, long answerBytes) {
+  public synchronized void recordCall(
+      Client client,
+      String method,
+      @Nullable ByteString key,
+      long requestBytes,
+      long responseBytes) {
     Traffic.Builder row = row(client, method, key);
     row.setCalls(row.getCalls() + 1)
         .setRequestBytes(row.getRequestBytes() + requestBytes)
-        .setAnswerBytes(row.getAnswerBytes() + answerBytes);
+        .setAnswerBytes(row.getAnswerBytes() + responseBytes);
   }
 
-  public synchronized void watcher(String address, ByteString key, boolean behind) {
+  public synchronized void recordWatcher(String address, ByteString key, boolean behind) {
     Traffic.Builder row = row(new Client(address, ""), "Watch", key);
     row.setWatchers(row.getWatchers() + 1)
         .setWatchersBehind(row.getWatchersBehind() + (behind ? 1 : 0));

@@ -17,14 +17,14 @@ public final class PeerUrls {
   /// Validates the URLs and normalizes them as etcd does: trimmed, with lower-case schemes, sorted.
   ///
   /// @throws RequestFailed if a URL is malformed
-  public static List<String> checked(List<String> urls) {
+  public static List<String> validate(List<String> urls) {
     if (urls.isEmpty()) {
       throw new RequestFailed(WireError.MEMBER_BAD_URLS);
     }
-    return urls.stream().map(PeerUrls::checked).map(URI::toString).sorted().toList();
+    return urls.stream().map(PeerUrls::validate).map(URI::toString).sorted().toList();
   }
 
-  private static URI checked(String text) {
+  private static URI validate(String text) {
     try {
       URI url = Endpoint.parseUrl(text);
       if (isWellFormed(url)) {

@@ -1,6 +1,6 @@
 package io.coxswain.server.validation;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.error.WireError;
@@ -28,17 +28,17 @@ public final class RequestChecks {
 
   private RequestChecks() {}
 
-  public static void range(RangeRequest request) {
-    refuseIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
-    refuseIf(
+  public static void checkRange(RangeRequest request) {
+    rejectIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
+    rejectIf(
         request.getSortOrder() == SortOrder.UNRECOGNIZED
             || request.getSortTarget() == SortTarget.UNRECOGNIZED,
         WireError.INVALID_SORT_OPTION);
   }
 
   /// Validates a `RangeStream` request, which supports neither sorting nor revision filters.
-  public static void rangeStream(RangeRequest request) {
-    range(request);
+  public static void checkRangeStream(RangeRequest request) {
+    checkRange(request);
     boolean naturalOrder =
         request.getSortOrder() == SortOrder.NONE
             || (request.getSortOrder() == SortOrder.ASCEND
@@ -56,32 +56,32 @@ public final class RequestChecks {
     }
   }
 
-  public static void put(PutRequest request) {
-    refuseIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
-    refuseIf(request.getIgnoreValue() && !request.getValue().isEmpty(), WireError.VALUE_PROVIDED);
-    refuseIf(request.getIgnoreLease() && request.getLease() != 0, WireError.LEASE_PROVIDED);
+  public static void checkPut(PutRequest request) {
+    rejectIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
+    rejectIf(request.getIgnoreValue() && !request.getValue().isEmpty(), WireError.VALUE_PROVIDED);
+    rejectIf(request.getIgnoreLease() && request.getLease() != 0, WireError.LEASE_PROVIDED);
   }
 
-  public static void deleteRange(DeleteRangeRequest request) {
-    refuseIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
+  public static void checkDeleteRange(DeleteRangeRequest request) {
+    rejectIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
   }
 
   /// @param maxOps the limit for the longest of the compare, success and failure lists. A nested
   ///     transaction gets the remainder that its parent did not use
-  public static void txn(TxnRequest request, int maxOps) {
-    long all = operations(request, maxOps);
-    refuseIf(all > (long) BRANCHES_MAX * maxOps, WireError.TOO_MANY_OPS);
+  public static void checkTxn(TxnRequest request, int maxOps) {
+    long all = checkOperations(request, maxOps);
+    rejectIf(all > (long) BRANCHES_MAX * maxOps, WireError.TOO_MANY_OPS);
     // Check overlaps last, so that the limits above bound the cost.
     TxnOverlaps.check(request.getSuccessList());
     TxnOverlaps.check(request.getFailureList());
   }
 
-  /// Like [#txn], for a transaction that another cluster has applied. It skips the operation limit,
+  /// Like [#checkTxn], for a transaction that another cluster has applied. It skips the operation limit,
   /// because that cluster had its own. It skips the overlap check, because a revision copied from a
   /// watch can put a key and then delete it.
-  public static void importedTxn(TxnRequest request) {
-    refuseIf(depth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
-    var _ = operations(request, Integer.MAX_VALUE);
+  public static void checkImportedTxn(TxnRequest request) {
+    rejectIf(depth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
+    var _ = checkOperations(request, Integer.MAX_VALUE);
   }
 
   private static int depth(TxnRequest request) {
@@ -97,33 +97,33 @@ public final class RequestChecks {
   }
 
   /// Rejects a request that is larger than `maxRequestBytes`.
-  public static void size(MessageLite request, int maxRequestBytes) {
-    refuseIf(request.getSerializedSize() > maxRequestBytes, WireError.REQUEST_TOO_LARGE);
+  public static void checkSize(MessageLite request, int maxRequestBytes) {
+    rejectIf(request.getSerializedSize() > maxRequestBytes, WireError.REQUEST_TOO_LARGE);
   }
 
   /// @return the total number of operations and comparisons, including nested ones
-  private static long operations(TxnRequest request, int maxOps) {
+  private static long checkOperations(TxnRequest request, int maxOps) {
     int longest =
         Math.max(
             request.getCompareCount(),
             Math.max(request.getSuccessCount(), request.getFailureCount()));
-    refuseIf(longest > maxOps, WireError.TOO_MANY_OPS);
+    rejectIf(longest > maxOps, WireError.TOO_MANY_OPS);
     for (Compare compare : request.getCompareList()) {
-      refuseIf(compare.getKey().isEmpty(), WireError.EMPTY_KEY);
+      rejectIf(compare.getKey().isEmpty(), WireError.EMPTY_KEY);
     }
     return request.getCompareCount()
-        + branch(request.getSuccessList(), maxOps - longest)
-        + branch(request.getFailureList(), maxOps - longest);
+        + checkBranch(request.getSuccessList(), maxOps - longest)
+        + checkBranch(request.getFailureList(), maxOps - longest);
   }
 
-  private static long branch(List<RequestOp> operations, int maxOpsBelow) {
+  private static long checkBranch(List<RequestOp> operations, int maxOpsBelow) {
     long all = operations.size();
     for (RequestOp operation : operations) {
       switch (operation.getRequestCase()) {
-        case REQUEST_RANGE -> range(operation.getRequestRange());
-        case REQUEST_PUT -> put(operation.getRequestPut());
-        case REQUEST_DELETE_RANGE -> deleteRange(operation.getRequestDeleteRange());
-        case REQUEST_TXN -> all += operations(operation.getRequestTxn(), maxOpsBelow);
+        case REQUEST_RANGE -> checkRange(operation.getRequestRange());
+        case REQUEST_PUT -> checkPut(operation.getRequestPut());
+        case REQUEST_DELETE_RANGE -> checkDeleteRange(operation.getRequestDeleteRange());
+        case REQUEST_TXN -> all += checkOperations(operation.getRequestTxn(), maxOpsBelow);
         case REQUEST_NOT_SET -> throw new RequestFailed(WireError.KEY_NOT_FOUND);
       }
     }

@@ -34,7 +34,7 @@ final class TxnOverlaps {
   private TxnOverlaps add(List<RequestOp> branch) {
     for (RequestOp operation : branch) {
       if (operation.getRequestCase() == RequestCase.REQUEST_DELETE_RANGE) {
-        deletes.add(deleted(operation.getRequestDeleteRange()));
+        deletes.add(rangeOf(operation.getRequestDeleteRange()));
       }
     }
     for (RequestOp operation : branch) {
@@ -51,9 +51,9 @@ final class TxnOverlaps {
   }
 
   /// Unlike [KeyRange#of], this takes a zero byte as the literal end of the range, as etcd's check does.
-  private static KeyRange deleted(DeleteRangeRequest delete) {
+  private static KeyRange rangeOf(DeleteRangeRequest delete) {
     return delete.getRangeEnd().isEmpty()
-        ? KeyRange.one(delete.getKey())
+        ? KeyRange.ofKey(delete.getKey())
         : new KeyRange(delete.getKey(), Optional.of(delete.getRangeEnd()));
   }
 

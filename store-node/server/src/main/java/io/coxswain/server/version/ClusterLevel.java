@@ -18,17 +18,17 @@ public record ClusterLevel(FeatureLevel level, long incarnation, List<EarlierInc
 
   /// Returns the state after raising the level. The level never decreases, and an existing
   /// incarnation ID is kept.
-  public ClusterLevel raisedTo(FeatureLevel next, long drawn) {
+  public ClusterLevel raisedTo(FeatureLevel next, long newIncarnation) {
     return level.isBelow(next)
-        ? new ClusterLevel(next, incarnation == 0 ? drawn : incarnation, earlier)
+        ? new ClusterLevel(next, incarnation == 0 ? newIncarnation : incarnation, earlier)
         : this;
   }
 
   /// Returns the state after a quorum recovery, which ends the current incarnation at `revision`.
-  public ClusterLevel recoveredAs(long drawn, long revision) {
+  public ClusterLevel recoveredAs(long newIncarnation, long revision) {
     EarlierIncarnation ended =
         EarlierIncarnation.newBuilder().setIncarnation(incarnation).setRevision(revision).build();
     return new ClusterLevel(
-        level, drawn, Stream.concat(earlier.stream(), Stream.of(ended)).toList());
+        level, newIncarnation, Stream.concat(earlier.stream(), Stream.of(ended)).toList());
   }
 }

@@ -76,11 +76,11 @@ public enum FeatureLevel {
                     .formatted(format, HIGHEST.format)));
   }
 
-  private static StoreFault tooNew(String source, String because) {
+  private static StoreFault tooNew(String source, String reason) {
     return new StoreFault(
         FaultCode.FORMAT_TOO_NEW,
         source + " needs a newer version of Coxswain",
-        because,
+        reason,
         "The data is intact; do not delete it. Run the version that wrote it, or a later one.");
   }
 }

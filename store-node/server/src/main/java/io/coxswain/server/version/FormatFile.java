@@ -22,7 +22,7 @@ public final class FormatFile {
       return FeatureLevel.LOWEST;
     }
     try {
-      return FeatureLevel.requireFormat(Integer.parseInt(file.text()), "The data directory");
+      return FeatureLevel.requireFormat(Integer.parseInt(file.readText()), "The data directory");
     } catch (NumberFormatException malformed) {
       throw new IOException(file + " does not contain a format number", malformed);
     }

@@ -24,23 +24,23 @@ final class EntryPlaces {
     return baseIndex + places.size();
   }
 
-  Place at(long index) {
+  Place get(long index) {
     return places.get(Math.toIntExact(index - baseIndex - 1));
   }
 
   /// Records the location of a new entry, which replaces all entries at or after its index.
-  void put(long index, Place place) {
+  void put(long index, Place location) {
     if (index <= baseIndex || index > lastIndex() + 1) {
-      restart(index - 1);
+      reset(index - 1);
     }
     places.subList(Math.toIntExact(index - baseIndex - 1), places.size()).clear();
-    places.add(place);
+    places.add(location);
   }
 
   /// Removes the entries up to and including `index`.
   void dropThrough(long index) {
     if (index >= lastIndex()) {
-      restart(index);
+      reset(index);
     } else if (index > baseIndex) {
       places.subList(0, Math.toIntExact(index - baseIndex)).clear();
       baseIndex = index;
@@ -48,7 +48,7 @@ final class EntryPlaces {
   }
 
   /// Removes all entries and continues after `index`, as when a snapshot replaces the log.
-  void restart(long index) {
+  void reset(long index) {
     places.clear();
     baseIndex = index;
   }

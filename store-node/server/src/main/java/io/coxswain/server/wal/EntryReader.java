@@ -26,11 +26,11 @@ final class EntryReader implements Closeable {
   }
 
   /// Reads entries starting at index `from`, up to `bytesMax` in total but at least one.
-  List<Entry> read(EntryPlaces places, long from, long bytesMax) throws IOException {
+  List<Entry> read(EntryPlaces locations, long from, long bytesMax) throws IOException {
     List<Entry> entries = new ArrayList<>();
     long bytes = 0;
-    for (long index = from; index <= places.lastIndex(); index++) {
-      Entry entry = read(places.at(index), index);
+    for (long index = from; index <= locations.lastIndex(); index++) {
+      Entry entry = read(locations.get(index), index);
       bytes += entry.sizeBytes();
       if (!entries.isEmpty() && bytes > bytesMax) {
         break;
@@ -40,23 +40,24 @@ final class EntryReader implements Closeable {
     return entries;
   }
 
-  private Entry read(EntryPlaces.Place place, long index) throws IOException {
-    Segment segment = segment(place.sequence());
+  private Entry read(EntryPlaces.Place location, long index) throws IOException {
+    Segment segment = segment(location.sequence());
     String path = segment.name().pathIn(directory);
-    if (!(segment.input().at(place.offset()) instanceof FrameStep.Framed(LogRecord record))) {
-      throw LogDamage.at(path, place.offset(), "entry %d is missing".formatted(index));
+    if (!(segment.input().readFrame(location.offset())
+        instanceof FrameStep.Framed(LogRecord record))) {
+      throw LogDamage.atOffset(path, location.offset(), "entry %d is missing".formatted(index));
     }
     byte[] data = record.data().unwrap();
     RollingCrc crc = new RollingCrc();
-    crc.continueFrom(place.crcBefore());
+    crc.continueFrom(location.crcBefore());
     crc.update(data, 0, data.length);
     if (crc.value() != record.crc()) {
-      throw LogDamage.at(path, place.offset(), "its checksum does not match");
+      throw LogDamage.atOffset(path, location.offset(), "its checksum does not match");
     }
     try {
       return LogContents.entryOf(data);
     } catch (InvalidProtocolBufferException | LogContents.Contradiction unreadable) {
-      throw LogDamage.at(path, place.offset(), "it does not contain an entry", unreadable);
+      throw LogDamage.atOffset(path, location.offset(), "it does not contain an entry", unreadable);
     }
   }
 

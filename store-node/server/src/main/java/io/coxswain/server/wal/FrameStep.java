@@ -9,5 +9,5 @@ sealed interface FrameStep {
   record Nothing() implements FrameStep {}
 
   /// A frame that extends past the end of the file or does not contain a valid record.
-  record Broken(String why) implements FrameStep {}
+  record Broken(String reason) implements FrameStep {}
 }

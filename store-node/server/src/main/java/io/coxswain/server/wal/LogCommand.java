@@ -29,7 +29,7 @@ public sealed interface LogCommand {
   record Read(long from, long bytesMax) implements LogCommand {}
 
   /// Reads entries for a backup, and passes them to the consumer on the WAL writer lane.
-  record Copy(long from, long bytesMax, Consumer<List<Entry>> taker) implements LogCommand {}
+  record Copy(long from, long bytesMax, Consumer<List<Entry>> consumer) implements LogCommand {}
 
   /// Writes a snapshot record after the state store has been flushed up to `snapshot`, and deletes
   /// obsolete segments.

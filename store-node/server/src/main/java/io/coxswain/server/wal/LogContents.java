@@ -21,12 +21,12 @@ final class LogContents {
   static final class Contradiction extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Contradiction(String what) {
-      super(what);
+    Contradiction(String message) {
+      super(message);
     }
 
-    Contradiction(String what, Throwable cause) {
-      super(what, cause);
+    Contradiction(String message, Throwable cause) {
+      super(message, cause);
     }
   }
 
@@ -35,7 +35,7 @@ final class LogContents {
   private static final long TAIL_BYTES_MAX = 8 << 20;
 
   private final long catchUpEntries;
-  private final EntryPlaces places = new EntryPlaces();
+  private final EntryPlaces entryLocations = new EntryPlaces();
   private EntryBuffer entries = new EntryBuffer(0, 0);
   private @Nullable LogIdentity identity;
   private HardState hardState = HardState.INITIAL;
@@ -64,15 +64,15 @@ final class LogContents {
   }
 
   /// Whether the current segment's header (its CRC and metadata records) has been read.
-  boolean headComplete() {
+  boolean isHeaderComplete() {
     return recordsInSegment >= 2;
   }
 
-  EntryPlaces places() {
-    return places;
+  EntryPlaces entryLocations() {
+    return entryLocations;
   }
 
-  void take(LogRecord record, EntryPlaces.Place place) throws Contradiction {
+  void replay(LogRecord record, EntryPlaces.Place location) throws Contradiction {
     int number = recordsInSegment++;
     require(
         (number == 0) == (record.type() == RecordType.CRC),
@@ -84,17 +84,17 @@ final class LogContents {
     try {
       switch (record.type()) {
         case CRC -> {}
-        case METADATA -> takeIdentity(LogIdentity.decode(data));
-        case STATE -> takeState(io.coxswain.api.raftpb.HardState.parseFrom(data));
-        case ENTRY -> takeEntry(entryOf(data), place);
-        case SNAPSHOT -> takeSnapshot(Snapshot.parseFrom(data));
+        case METADATA -> replayIdentity(LogIdentity.decode(data));
+        case STATE -> replayHardState(io.coxswain.api.raftpb.HardState.parseFrom(data));
+        case ENTRY -> replayEntry(entryOf(data), location);
+        case SNAPSHOT -> replaySnapshot(Snapshot.parseFrom(data));
       }
     } catch (InvalidProtocolBufferException malformed) {
       throw new Contradiction("its data is not a valid " + record.type(), malformed);
-    } catch (IllegalArgumentException impossible) {
+    } catch (IllegalArgumentException invalid) {
       // The record is well-formed, but its values are out of range.
       throw new Contradiction(
-          "its %s is invalid: %s".formatted(record.type(), impossible.getMessage()), impossible);
+          "its %s is invalid: %s".formatted(record.type(), invalid.getMessage()), invalid);
     }
   }
 
@@ -108,7 +108,7 @@ final class LogContents {
         "entries begin at %d, but the state store ends at %d",
         entries.firstIndex(),
         snapshot.index());
-    settleBase(snapshot);
+    ensureBaseTerm(snapshot);
     long commit = Math.max(hardState.commit(), snapshot.index());
     long last = entries.lastIndex();
     require(commit <= last, "entry %d was committed, but the last is %d", commit, last);
@@ -117,13 +117,13 @@ final class LogContents {
 
   /// Ensures that the term before the first entry is known, because an append to a follower needs
   /// it. If that predecessor was released, the first entry is dropped and serves as the base.
-  private void settleBase(LogSnapshot base) {
+  private void ensureBaseTerm(LogSnapshot base) {
     long before = entries.baseIndex();
     if (before == base.index()) {
       entries.setBaseTerm(base.term());
     } else if (before > 0 && entries.termAt(before) == 0) {
       entries.dropThrough(before + 1);
-      places.dropThrough(before + 1);
+      entryLocations.dropThrough(before + 1);
     }
   }
 
@@ -132,13 +132,13 @@ final class LogContents {
   /// and lose the term. No vote is lost: a vote is fsynced with its term before it is sent.
   private HardState hardStateAt(long commit, LogSnapshot base) {
     long last = entries.lastIndex();
-    long proven = last == base.index() ? base.term() : entries.termAt(last);
-    return proven > hardState.term()
-        ? new HardState(proven, MemberId.NONE, commit)
+    long lastTerm = last == base.index() ? base.term() : entries.termAt(last);
+    return lastTerm > hardState.term()
+        ? new HardState(lastTerm, MemberId.NONE, commit)
         : new HardState(hardState.term(), hardState.vote(), commit);
   }
 
-  private void takeIdentity(LogIdentity found) throws Contradiction {
+  private void replayIdentity(LogIdentity found) throws Contradiction {
     require(
         identity == null || identity.equals(found),
         "it belongs to %s, the segments before it to %s",
@@ -147,7 +147,7 @@ final class LogContents {
     identity = found;
   }
 
-  private void takeState(io.coxswain.api.raftpb.HardState state) throws Contradiction {
+  private void replayHardState(io.coxswain.api.raftpb.HardState state) throws Contradiction {
     require(state.hasTerm() && state.hasVote() && state.hasCommit(), "it is not a hard state");
     require(
         state.getTerm() >= hardState.term() && state.getCommit() >= hardState.commit(),
@@ -165,7 +165,7 @@ final class LogContents {
     return decode(raw.getTerm(), raw.getIndex(), raw.getType(), raw.getData().toByteArray());
   }
 
-  private void takeEntry(Entry entry, EntryPlaces.Place place) throws Contradiction {
+  private void replayEntry(Entry entry, EntryPlaces.Place location) throws Contradiction {
     long index = entry.index();
     boolean afterSnapshot = snapshot == null || index > snapshot.index();
     require(afterSnapshot, "entry %d follows a snapshot that already covers it", index);
@@ -179,7 +179,7 @@ final class LogContents {
     entries.truncateAfter(index - 1);
     entries.add(entry);
     entries.evict(index, TAIL_BYTES_MAX);
-    places.put(index, place);
+    entryLocations.put(index, location);
   }
 
   private static Entry decode(long term, long index, EntryType type, byte[] data)
@@ -192,7 +192,7 @@ final class LogContents {
     }
   }
 
-  private void takeSnapshot(Snapshot raw) throws Contradiction {
+  private void replaySnapshot(Snapshot raw) throws Contradiction {
     LogSnapshot next =
         new LogSnapshot(
             raw.getIndex(),
@@ -211,21 +211,21 @@ final class LogContents {
     if (next.index() == entries.baseIndex()) {
       entries.setBaseTerm(next.term());
     } else if (entries.termAt(next.index()) == next.term()) {
-      long dispensable = next.index() - catchUpEntries;
-      if (dispensable > entries.baseIndex()) {
-        entries.dropThrough(dispensable);
+      long dropIndex = next.index() - catchUpEntries;
+      if (dropIndex > entries.baseIndex()) {
+        entries.dropThrough(dropIndex);
       }
     } else {
-      entries.restart(next.index(), next.term()); // installed from the leader: it replaces the log
+      entries.reset(next.index(), next.term()); // installed from the leader: it replaces the log
     }
-    places.dropThrough(entries.baseIndex());
+    entryLocations.dropThrough(entries.baseIndex());
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // all format strings are in this class
-  private static void require(boolean holds, String otherwise, Object... details)
+  private static void require(boolean condition, String format, Object... details)
       throws Contradiction {
-    if (!holds) {
-      throw new Contradiction(otherwise.formatted(details));
+    if (!condition) {
+      throw new Contradiction(format.formatted(details));
     }
   }
 }

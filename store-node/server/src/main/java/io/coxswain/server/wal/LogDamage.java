@@ -23,7 +23,7 @@ final class LogDamage {
 
   /// Runs a read, and retries it once if it finds corruption. Only an error that repeats shows that
   /// the data on disk is corrupt.
-  static <T> T confirming(Read<T> read) throws IOException {
+  static <T> T retryOnCorruption(Read<T> read) throws IOException {
     try {
       return read.run();
     } catch (StoreFault first) {
@@ -34,22 +34,23 @@ final class LogDamage {
     }
   }
 
-  static StoreFault at(String path, long offset, String why) {
-    return at(path, offset, why, null);
+  static StoreFault atOffset(String path, long offset, String reason) {
+    return atOffset(path, offset, reason, null);
   }
 
-  static StoreFault at(String path, long offset, @Nullable String why, @Nullable Throwable cause) {
+  static StoreFault atOffset(
+      String path, long offset, @Nullable String reason, @Nullable Throwable cause) {
     return new StoreFault(
         FaultCode.LOG_DAMAGED,
         "The WAL record at offset %d of %s cannot be used".formatted(offset, path),
-        why + "; a crash cannot cause this, so the file was modified or the disk lost data",
+        reason + "; a crash cannot cause this, so the file was modified or the disk lost data",
         REMEDY,
         cause);
   }
 
-  static StoreFault inDirectory(String directory, String why) {
+  static StoreFault inDirectory(String directory, String reason) {
     return new StoreFault(
-        FaultCode.LOG_DAMAGED, "The WAL in %s cannot be used".formatted(directory), why, REMEDY);
+        FaultCode.LOG_DAMAGED, "The WAL in %s cannot be used".formatted(directory), reason, REMEDY);
   }
 
   /// Converts an I/O error to a fault. Only a missing segment counts as corruption, because other

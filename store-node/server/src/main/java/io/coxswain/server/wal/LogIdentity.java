@@ -21,20 +21,21 @@ public record LogIdentity(long memberId, long clusterId) {
   }
 
   /// Reads the identity from a segment's header.
-  static LogIdentity found(Disk disk, String path) throws IOException {
+  static LogIdentity readFrom(Disk disk, String path) throws IOException {
     long offset = 0;
     try (Disk.File file = disk.open(path)) {
       SegmentInput input = new SegmentInput(file);
-      while (input.at(offset) instanceof FrameStep.Framed(LogRecord record)) {
+      while (input.readFrame(offset) instanceof FrameStep.Framed(LogRecord record)) {
         if (record.type() == RecordType.METADATA) {
           return decode(record.data().unwrap());
         }
         offset = record.end();
       }
     } catch (InvalidProtocolBufferException malformed) {
-      throw LogDamage.at(path, offset, "it does not contain the member and cluster IDs", malformed);
+      throw LogDamage.atOffset(
+          path, offset, "it does not contain the member and cluster IDs", malformed);
     }
-    throw LogDamage.at(
+    throw LogDamage.atOffset(
         path, offset, "the metadata record with the member and cluster IDs is missing");
   }
 }

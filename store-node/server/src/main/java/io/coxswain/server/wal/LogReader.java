@@ -21,9 +21,9 @@ final class LogReader {
   private boolean first = true;
 
   /// The end offsets of the segment's last two hard state records; 0 if there is no such record.
-  private long lastState;
+  private long lastStateEnd;
 
-  private long stateBefore;
+  private long previousStateEnd;
 
   /// @param catchUpEntries see [WriteAheadLog#reopen]
   LogReader(Disk disk, String directory, List<SegmentName> segments, long catchUpEntries) {
@@ -39,14 +39,14 @@ final class LogReader {
   /// @param offset the end of the last valid record in the last segment
   /// @param crc the rolling CRC at `offset`
   /// @param snapshotSequence the segment that holds the last snapshot record
-  /// @param places the locations of the entries
+  /// @param entryLocations the locations of the entries
   record End(
       RecoveredLog recovered,
       long lastBatch,
       long offset,
       int crc,
       long snapshotSequence,
-      EntryPlaces places) {}
+      EntryPlaces entryLocations) {}
 
   /// @throws StoreFault `LOG_DAMAGED`
   End read() throws IOException {
@@ -59,7 +59,7 @@ final class LogReader {
         contents.startSegment(segment);
         offset = readRecords(path, segment.sequence(), input);
         if (segment.equals(segments.getLast())) {
-          tornTail = judgeTail(path, input, offset);
+          tornTail = checkTail(path, input, offset);
         } else {
           requireEnd(path, input, offset);
         }
@@ -68,11 +68,11 @@ final class LogReader {
     try {
       return new End(
           contents.finish(tornTail),
-          stateBefore,
+          previousStateEnd,
           offset,
           crc.value(),
           contents.snapshotSequence(),
-          contents.places());
+          contents.entryLocations());
     } catch (LogContents.Contradiction contradiction) {
       throw LogDamage.inDirectory(directory, contradiction);
     }
@@ -81,13 +81,13 @@ final class LogReader {
   /// Replays a segment up to its first invalid record, and returns the end of the last valid one.
   private long readRecords(String path, long sequence, SegmentInput input) throws IOException {
     long offset = 0;
-    stateBefore = 0;
-    lastState = 0;
-    while (input.at(offset) instanceof FrameStep.Framed(LogRecord record)) {
+    previousStateEnd = 0;
+    lastStateEnd = 0;
+    while (input.readFrame(offset) instanceof FrameStep.Framed(LogRecord record)) {
       int before = crc.value();
       if (record.type() == RecordType.CRC) {
         if (!first && record.crc() != crc.value()) {
-          throw LogDamage.at(path, offset, "it does not continue the previous segment");
+          throw LogDamage.atOffset(path, offset, "it does not continue the previous segment");
         }
         crc.continueFrom(record.crc());
       } else {
@@ -99,38 +99,39 @@ final class LogReader {
       }
       first = false;
       try {
-        contents.take(record, new EntryPlaces.Place(sequence, offset, before));
+        contents.replay(record, new EntryPlaces.Place(sequence, offset, before));
       } catch (LogContents.Contradiction contradiction) {
-        throw LogDamage.at(path, offset, contradiction.getMessage(), contradiction);
+        throw LogDamage.atOffset(path, offset, contradiction.getMessage(), contradiction);
       }
       offset = record.end();
       if (record.type() == RecordType.STATE) {
-        stateBefore = lastState;
-        lastState = offset;
+        previousStateEnd = lastStateEnd;
+        lastStateEnd = offset;
       }
     }
     return offset;
   }
 
   private void requireEnd(String path, SegmentInput input, long offset) throws IOException {
-    switch (input.at(offset)) {
+    switch (input.readFrame(offset)) {
       case FrameStep.Nothing _ -> {}
-      case FrameStep.Broken(String why) -> throw LogDamage.at(path, offset, why);
-      case FrameStep.Framed _ -> throw LogDamage.at(path, offset, "its checksum does not match");
+      case FrameStep.Broken(String reason) -> throw LogDamage.atOffset(path, offset, reason);
+      case FrameStep.Framed _ ->
+          throw LogDamage.atOffset(path, offset, "its checksum does not match");
     }
   }
 
-  private Optional<TornTail> judgeTail(String path, SegmentInput input, long offset)
+  private Optional<TornTail> checkTail(String path, SegmentInput input, long offset)
       throws IOException {
-    if (input.at(offset) instanceof FrameStep.Nothing
+    if (input.readFrame(offset) instanceof FrameStep.Nothing
         && input.firstNonZero(offset) == input.size()) {
       return Optional.empty();
     }
-    if (!contents.headComplete()) {
-      throw LogDamage.at(
+    if (!contents.isHeaderComplete()) {
+      throw LogDamage.atOffset(
           path, offset, "the segment header, which is always fsynced, is incomplete");
     }
-    String why = new TornBatch(path, input, offset, crc.value()).requireTorn();
-    return Optional.of(new TornTail(path, offset, why));
+    String reason = new TornBatch(path, input, offset, crc.value()).requireTorn();
+    return Optional.of(new TornTail(path, offset, reason));
   }
 }

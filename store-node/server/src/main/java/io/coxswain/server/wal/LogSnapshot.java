@@ -13,7 +13,7 @@ import java.util.List;
 /// @param learners the learners at that index
 public record LogSnapshot(long index, long term, List<Long> voters, List<Long> learners) {
   /// The empty snapshot that every WAL starts with.
-  public static final LogSnapshot BIRTH = new LogSnapshot(0, 0, List.of(), List.of());
+  public static final LogSnapshot INITIAL = new LogSnapshot(0, 0, List.of(), List.of());
 
   public LogSnapshot {
     if (index < 0 || term < 0) {
@@ -27,7 +27,7 @@ public record LogSnapshot(long index, long term, List<Long> voters, List<Long> l
   /// Returns the data of a snapshot record.
   byte[] encode() {
     Snapshot.Builder record = Snapshot.newBuilder().setIndex(index).setTerm(term);
-    if (!equals(BIRTH)) {
+    if (!equals(INITIAL)) {
       record.setConfState(
           ConfState.newBuilder().addAllVoters(voters).addAllLearners(learners).setAutoLeave(false));
     }

@@ -12,13 +12,13 @@ import java.util.List;
 /// This lane is allowed to block on I/O.
 public final class LogWriter implements Lane<LogCommand> {
   /// The delay before a report is retried when the consensus lane's mailbox is full.
-  private static final long REPORT_AGAIN_NANOS = 1_000_000;
+  private static final long REPORT_RETRY_NANOS = 1_000_000;
 
   /// How long a new commit index may wait to share the fsync of a later batch. Without this limit,
   /// a killed member of an idle cluster would forget its last commits, and `--force-new-cluster`
   /// would discard them. etcd records its progress in its backend at the same interval
   /// (`--backend-batch-interval`).
-  static final long RIDE_NANOS_MAX = 100_000_000;
+  static final long SYNC_DELAY_NANOS_MAX = 100_000_000;
 
   private final WriteAheadLog log;
   private final Clock clock;
@@ -43,19 +43,19 @@ public final class LogWriter implements Lane<LogCommand> {
   public interface SyncObserver {
     /// @param nanos the time taken to write and fsync the batch
     /// @param bytes the size of the batch in the WAL
-    void synced(long nanos, long bytes);
+    void onSync(long nanos, long bytes);
   }
 
   /// Receives the WAL writer's reports. Each method returns false if it cannot accept one yet.
   public interface Reports {
     /// Reports that every write up to and including `sequence` is durable.
-    boolean persisted(long sequence);
+    boolean reportPersisted(long sequence);
 
     /// Reports that the entries up to and including `index` are about to be deleted.
-    boolean released(long index);
+    boolean reportReleased(long index);
 
     /// Delivers the result of a [LogCommand.Read].
-    boolean read(long from, List<Entry> entries);
+    boolean deliverEntries(long from, List<Entry> entries);
   }
 
   public LogWriter(WriteAheadLog log, Clock clock, Reports reports, SyncObserver observer) {
@@ -70,23 +70,23 @@ public final class LogWriter implements Lane<LogCommand> {
     switch (command) {
       case LogCommand.Write write -> {
         log.append(write.entries());
-        write.hardState().ifPresent(log::hardState);
+        write.hardState().ifPresent(log::setHardState);
         writtenSequence = write.sequence();
         mustSync |= write.mustSync();
       }
       case LogCommand.Read read -> reads.add(read);
       case LogCommand.Copy copy -> copies.add(copy);
       case LogCommand.Release(LogSnapshot snapshot, long catchUpEntries, long heldAfter) -> {
-        note(snapshot);
-        long released = Math.min(heldAfter, log.releasable(catchUpEntries));
+        writeSnapshotRecord(snapshot);
+        long released = Math.min(heldAfter, log.releasableIndex(catchUpEntries));
         // Report the release first, so that the Raft core does not request deleted entries. If the
         // report is rejected, the entries are released after the next flush.
-        if (released > 0 && reports.released(released)) {
+        if (released > 0 && reports.reportReleased(released)) {
           log.release(released);
         }
       }
       case LogCommand.Install(LogSnapshot snapshot, Runnable onDisk) -> {
-        note(snapshot);
+        writeSnapshotRecord(snapshot);
         log.release(snapshot.index());
         onDisk.run();
       }
@@ -98,11 +98,11 @@ public final class LogWriter implements Lane<LogCommand> {
     if (mustSync) {
       sync();
     } else if (log.hasUnsynced() && syncAtNanos == Long.MAX_VALUE) {
-      syncAtNanos = clock.nanoTime() + RIDE_NANOS_MAX;
+      syncAtNanos = clock.nanoTime() + SYNC_DELAY_NANOS_MAX;
     }
     report();
-    readBack();
-    copies.forEach(copy -> copy.taker().accept(log.read(copy.from(), copy.bytesMax())));
+    serveReads();
+    copies.forEach(copy -> copy.consumer().accept(log.read(copy.from(), copy.bytesMax())));
     copies.clear();
   }
 
@@ -124,9 +124,9 @@ public final class LogWriter implements Lane<LogCommand> {
     reportAtNanos = Long.MAX_VALUE; // endOfTurn() retries the report
   }
 
-  private void note(LogSnapshot snapshot) {
+  private void writeSnapshotRecord(LogSnapshot snapshot) {
     sync();
-    log.snapshot(snapshot);
+    log.appendSnapshot(snapshot);
     sync();
   }
 
@@ -134,11 +134,11 @@ public final class LogWriter implements Lane<LogCommand> {
     if (log.hasUnsynced()) {
       long start = clock.nanoTime();
       long bytes = log.sync();
-      observer.synced(clock.nanoTime() - start, bytes);
+      observer.onSync(clock.nanoTime() - start, bytes);
     }
     // A commit index for these entries will arrive soon. Setting its fsync deadline in advance
     // means that it need not wake this lane.
-    syncAtNanos = mustSync ? clock.nanoTime() + RIDE_NANOS_MAX : Long.MAX_VALUE;
+    syncAtNanos = mustSync ? clock.nanoTime() + SYNC_DELAY_NANOS_MAX : Long.MAX_VALUE;
     mustSync = false;
     syncedSequence = writtenSequence;
   }
@@ -147,19 +147,19 @@ public final class LogWriter implements Lane<LogCommand> {
     if (reportedSequence == syncedSequence) {
       return;
     }
-    if (reports.persisted(syncedSequence)) {
+    if (reports.reportPersisted(syncedSequence)) {
       reportedSequence = syncedSequence;
     } else {
-      reportAtNanos = clock.nanoTime() + REPORT_AGAIN_NANOS;
+      reportAtNanos = clock.nanoTime() + REPORT_RETRY_NANOS;
     }
   }
 
   /// Serves the pending reads. It runs after the fsync, so that reads do not delay commits.
-  private void readBack() {
+  private void serveReads() {
     while (!reads.isEmpty()) {
       LogCommand.Read next = reads.getFirst();
-      if (!reports.read(next.from(), log.read(next.from(), next.bytesMax()))) {
-        reportAtNanos = clock.nanoTime() + REPORT_AGAIN_NANOS;
+      if (!reports.deliverEntries(next.from(), log.read(next.from(), next.bytesMax()))) {
+        reportAtNanos = clock.nanoTime() + REPORT_RETRY_NANOS;
         return;
       }
       reads.removeFirst();

@@ -18,7 +18,7 @@ public final class ReadOnlyLog {
   public ReadOnlyLog(Disk disk, String directory) throws IOException {
     this.disk = disk;
     this.directory = directory;
-    this.segments = SegmentName.allIn(disk, directory);
+    this.segments = SegmentName.listSegments(disk, directory);
     this.end = new LogReader(disk, directory, segments, 0).read();
   }
 
@@ -38,7 +38,7 @@ public final class ReadOnlyLog {
   /// @param from an index after the last snapshot record
   public List<Entry> read(long from, long bytesMax) throws IOException {
     try (EntryReader reader = new EntryReader(disk, directory, segments)) {
-      return reader.read(end.places(), from, bytesMax);
+      return reader.read(end.entryLocations(), from, bytesMax);
     }
   }
 }

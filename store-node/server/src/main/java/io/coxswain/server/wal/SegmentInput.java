@@ -51,12 +51,12 @@ final class SegmentInput {
   }
 
   /// Reads the frame at `offset`, which must be a multiple of 8.
-  FrameStep at(long offset) throws IOException {
+  FrameStep readFrame(long offset) throws IOException {
     if (offset >= size) {
       return new FrameStep.Nothing();
     }
     if (size - offset < FRAME_BYTES) {
-      return isZero(bytes(offset, (int) (size - offset)))
+      return isZero(readBytes(offset, (int) (size - offset)))
           ? new FrameStep.Nothing()
           : new FrameStep.Broken("the file ends inside a length field");
     }
@@ -78,10 +78,10 @@ final class SegmentInput {
     long start = offset + FRAME_BYTES;
     // Check the first tag before copying the record, because TornBatch probes every offset.
     Optional<LogRecord> record =
-        bytes(start, 1)[0] == TYPE_TAG
-            ? parse(bytes(start, (int) recordBytes), start + bodyBytes)
+        readBytes(start, 1)[0] == TYPE_TAG
+            ? parse(readBytes(start, (int) recordBytes), start + bodyBytes)
             : Optional.empty();
-    if (record.isEmpty() || !isZero(bytes(start + recordBytes, padding))) {
+    if (record.isEmpty() || !isZero(readBytes(start + recordBytes, padding))) {
       return new FrameStep.Broken("the bytes are not a valid record");
     }
     return new FrameStep.Framed(record.get());
@@ -89,12 +89,12 @@ final class SegmentInput {
 
   /// Parses the record of the frame at `offset` from its protobuf encoding alone, ignoring the
   /// frame's length field.
-  Optional<LogRecord> withoutLengthField(long offset) throws IOException {
+  Optional<LogRecord> readIgnoringLengthField(long offset) throws IOException {
     long start = offset + FRAME_BYTES;
     if (start >= size) {
       return Optional.empty();
     }
-    byte[] head = bytes(start, (int) Math.min(RECORD_HEAD_BYTES_MAX, size - start));
+    byte[] head = readBytes(start, (int) Math.min(RECORD_HEAD_BYTES_MAX, size - start));
     CodedInputStream in = CodedInputStream.newInstance(head);
     try {
       if (in.readTag() != TYPE_TAG) {
@@ -112,7 +112,7 @@ final class SegmentInput {
       }
       return length < 0 || length > size - start
           ? Optional.empty()
-          : parse(bytes(start, (int) length), start + length);
+          : parse(readBytes(start, (int) length), start + length);
     } catch (IOException _) {
       return Optional.empty();
     }
@@ -127,7 +127,7 @@ final class SegmentInput {
     long from = start;
     while (from < end) {
       long to = Math.min(end, from - from % SECTOR_BYTES + SECTOR_BYTES);
-      if (isZero(bytes(from, (int) (to - from)))) {
+      if (isZero(readBytes(from, (int) (to - from)))) {
         return true;
       }
       from = to;
@@ -136,7 +136,7 @@ final class SegmentInput {
   }
 
   /// Whether the frame at `offset` extends past the end of the file.
-  boolean endsInside(long offset) throws IOException {
+  boolean isTruncated(long offset) throws IOException {
     if (size - offset < FRAME_BYTES) {
       return true;
     }
@@ -153,7 +153,7 @@ final class SegmentInput {
   long firstNonZero(long offset) throws IOException {
     long at = offset;
     while (at < size) {
-      ensure(at, 1);
+      ensureBuffered(at, 1);
       int from = (int) (at - windowStart);
       int length = Math.min(ZEROS.length, window.limit() - from);
       int found = Arrays.mismatch(window.array(), from, from + length, ZEROS, 0, length);
@@ -197,14 +197,14 @@ final class SegmentInput {
   }
 
   private long longAt(long offset) throws IOException {
-    ensure(offset, Long.BYTES);
+    ensureBuffered(offset, Long.BYTES);
     return window.getLong((int) (offset - windowStart));
   }
 
-  private byte[] bytes(long offset, int length) throws IOException {
+  private byte[] readBytes(long offset, int length) throws IOException {
     byte[] result = new byte[length];
     if (length <= window.capacity()) {
-      ensure(offset, length);
+      ensureBuffered(offset, length);
       window.get((int) (offset - windowStart), result);
     } else {
       readFully(offset, ByteBuffer.wrap(result));
@@ -212,7 +212,7 @@ final class SegmentInput {
     return result;
   }
 
-  private void ensure(long offset, int length) throws IOException {
+  private void ensureBuffered(long offset, int length) throws IOException {
     if (offset >= windowStart && offset + length <= windowStart + window.limit()) {
       return;
     }

@@ -18,7 +18,7 @@ record SegmentName(long sequence, long firstIndex) implements Comparable<Segment
   /// The segments of a log, oldest first.
   ///
   /// @throws io.coxswain.server.fault.StoreFault `LOG_DAMAGED` if one is missing
-  static List<SegmentName> allIn(Disk disk, String directory) throws IOException {
+  static List<SegmentName> listSegments(Disk disk, String directory) throws IOException {
     List<SegmentName> segments =
         disk.list(directory).stream()
             .map(SegmentName::parse)

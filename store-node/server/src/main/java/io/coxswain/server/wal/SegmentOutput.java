@@ -20,14 +20,14 @@ final class SegmentOutput {
   static final int BUFFER_BYTES = 1 << 20;
 
   /// The size of one preallocation. On a slow disk (50 MB/s) it adds 5 ms to one fsync in hundreds.
-  static final int FILL_AHEAD_BYTES = 256 << 10;
+  static final int PREALLOCATE_BYTES = 256 << 10;
 
   /// Frame length, record tags and lengths, entry tags and numbers: at most 8 + 19 + 38.
   private static final int HEADER_BYTES_MAX = 80;
 
   private static final int FRAME_BYTES = Long.BYTES;
   private static final ByteBuffer ZEROS =
-      ByteBuffer.allocateDirect(FILL_AHEAD_BYTES).asReadOnlyBuffer();
+      ByteBuffer.allocateDirect(PREALLOCATE_BYTES).asReadOnlyBuffer();
 
   private final ByteBuffer buffer =
       ByteBuffer.allocateDirect(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -67,52 +67,53 @@ final class SegmentOutput {
   }
 
   /// Writes the first record of a segment, which holds the rolling CRC of the earlier segments.
-  void crcRecord() throws IOException {
-    record(RecordType.CRC, 0, new byte[0]);
+  void writeCrcRecord() throws IOException {
+    writeFrame(RecordType.CRC, 0, new byte[0]);
   }
 
-  void bytesRecord(RecordType type, byte[] data) throws IOException {
+  void writeRecord(RecordType type, byte[] data) throws IOException {
     crc.update(data, 0, data.length);
-    record(type, 0, data);
+    writeFrame(type, 0, data);
   }
 
-  void state(HardState state) throws IOException {
+  void writeHardState(HardState state) throws IOException {
     int length = 0;
-    length = number(length, 1, state.term());
-    length = number(length, 2, state.vote());
-    length = number(length, 3, state.commit());
+    length = encodeVarintField(length, 1, state.term());
+    length = encodeVarintField(length, 2, state.vote());
+    length = encodeVarintField(length, 3, state.commit());
     crc.update(scratch, 0, length);
-    record(RecordType.STATE, length, new byte[0]);
+    writeFrame(RecordType.STATE, length, new byte[0]);
   }
 
-  void entry(Entry entry) throws IOException {
+  void writeEntry(Entry entry) throws IOException {
     byte[] payload = PayloadCodec.data(entry.payload());
     int type = PayloadCodec.type(entry.payload()).getNumber();
-    int length = type == 0 ? 0 : number(0, 1, type); // etcd 3.7 leaves the normal type out
-    length = number(length, 2, entry.term());
-    length = number(length, 3, entry.index());
+    int length =
+        type == 0 ? 0 : encodeVarintField(0, 1, type); // etcd 3.7 leaves the normal type out
+    length = encodeVarintField(length, 2, entry.term());
+    length = encodeVarintField(length, 3, entry.index());
     if (payload.length > 0) {
       scratch[length++] = lengthTag(4);
-      length = varint(length, payload.length);
+      length = encodeVarint(length, payload.length);
     }
     crc.update(scratch, 0, length);
     crc.update(payload, 0, payload.length);
-    record(RecordType.ENTRY, length, payload);
+    writeFrame(RecordType.ENTRY, length, payload);
   }
 
   /// Writes what is buffered and makes the segment durable.
   void sync() throws IOException {
     flush();
     if (position >= filledTo) {
-      fillAhead();
+      preallocate();
     }
     file.sync();
   }
 
   /// Preallocates space by writing zeros. Running out of disk space, including the reserve, is
   /// ignored, because preallocation only makes later fsyncs cheaper.
-  private void fillAhead() throws IOException {
-    filledTo = position + FILL_AHEAD_BYTES;
+  private void preallocate() throws IOException {
+    filledTo = position + PREALLOCATE_BYTES;
     try {
       writeZeros(file, position, filledTo);
     } catch (Disk.NoSpace _) {
@@ -124,28 +125,28 @@ final class SegmentOutput {
   static void writeZeros(Disk.File file, long from, long to) throws IOException {
     long at = from;
     while (at < to) {
-      ByteBuffer piece = ZEROS.duplicate();
-      piece.limit((int) Math.min(piece.capacity(), to - at));
-      int length = piece.limit();
-      file.write(at, piece);
+      ByteBuffer chunk = ZEROS.duplicate();
+      chunk.limit((int) Math.min(chunk.capacity(), to - at));
+      int length = chunk.limit();
+      file.write(at, chunk);
       at += length;
     }
   }
 
   /// Reads the bytes from `from` to `to` (exclusive) and writes them back unchanged.
-  static void writeAgain(Disk.File file, long from, long to) throws IOException {
-    ByteBuffer piece = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, to - from));
+  static void rewrite(Disk.File file, long from, long to) throws IOException {
+    ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, to - from));
     long at = from;
     while (at < to) {
-      piece.clear().limit((int) Math.min(piece.capacity(), to - at));
-      int length = file.read(at, piece);
-      file.write(at, piece.flip());
+      chunk.clear().limit((int) Math.min(chunk.capacity(), to - at));
+      int length = file.read(at, chunk);
+      file.write(at, chunk.flip());
       at += length;
     }
   }
 
   /// Writes a record whose data is the first `headBytes` of the scratch array followed by `tail`.
-  private void record(RecordType type, int headBytes, byte[] tail) throws IOException {
+  private void writeFrame(RecordType type, int headBytes, byte[] tail) throws IOException {
     int dataBytes = headBytes + tail.length;
     int checksum = crc.value();
     boolean hasData = type != RecordType.CRC;
@@ -155,10 +156,10 @@ final class SegmentOutput {
             + CodedOutputStream.computeUInt32SizeNoTag(checksum)
             + (hasData ? 1 + CodedOutputStream.computeUInt32SizeNoTag(dataBytes) + dataBytes : 0);
     int padding = -recordBytes & 7;
-    makeRoom(HEADER_BYTES_MAX);
+    ensureRemaining(HEADER_BYTES_MAX);
     buffer.putLong(padding == 0 ? recordBytes : recordBytes | (long) (0x80 | padding) << 56);
-    buffer.put(numberTag(1)).put((byte) type.number());
-    buffer.put(numberTag(2));
+    buffer.put(varintTag(1)).put((byte) type.number());
+    buffer.put(varintTag(2));
     putVarint(checksum & 0xffffffffL);
     if (hasData) {
       buffer.put(lengthTag(3));
@@ -166,7 +167,7 @@ final class SegmentOutput {
       buffer.put(scratch, 0, headBytes);
       putAll(tail);
     }
-    makeRoom(FRAME_BYTES);
+    ensureRemaining(FRAME_BYTES);
     for (int i = 0; i < padding; i++) {
       buffer.put((byte) 0);
     }
@@ -175,14 +176,14 @@ final class SegmentOutput {
   private void putAll(byte[] bytes) throws IOException {
     int from = 0;
     while (from < bytes.length) {
-      makeRoom(1);
-      int piece = Math.min(buffer.remaining(), bytes.length - from);
-      buffer.put(bytes, from, piece);
-      from += piece;
+      ensureRemaining(1);
+      int chunk = Math.min(buffer.remaining(), bytes.length - from);
+      buffer.put(bytes, from, chunk);
+      from += chunk;
     }
   }
 
-  private void makeRoom(int bytes) throws IOException {
+  private void ensureRemaining(int bytes) throws IOException {
     if (buffer.remaining() < bytes) {
       flush();
     }
@@ -196,12 +197,12 @@ final class SegmentOutput {
     buffer.clear();
   }
 
-  private int number(int at, int field, long value) {
-    scratch[at] = numberTag(field);
-    return varint(at + 1, value);
+  private int encodeVarintField(int at, int field, long value) {
+    scratch[at] = varintTag(field);
+    return encodeVarint(at + 1, value);
   }
 
-  private int varint(int at, long value) {
+  private int encodeVarint(int at, long value) {
     int next = at;
     long rest = value;
     while ((rest & ~0x7fL) != 0) {
@@ -221,7 +222,7 @@ final class SegmentOutput {
     buffer.put((byte) rest);
   }
 
-  private static byte numberTag(int field) {
+  private static byte varintTag(int field) {
     return (byte) (field << 3);
   }
 

@@ -35,49 +35,50 @@ final class TornBatch {
   ///
   /// @throws StoreFault if the data is corrupt rather than torn
   String requireTorn() throws IOException {
-    if (wholeBesideItsFrame()) {
-      throw LogDamage.at(
+    if (isOnlyFramingCorrupt()) {
+      throw LogDamage.atOffset(
           path, offset, "the record is complete, but its length or padding was changed");
     }
-    String why =
-        switch (input.at(offset)) {
+    String reason =
+        switch (input.readFrame(offset)) {
           case FrameStep.Nothing _ -> "the record was never written, but later records were";
-          case FrameStep.Broken(String broken) when wasCut() -> broken;
-          case FrameStep.Framed _ when wasCut() -> "a part of the record was never written";
-          case FrameStep.Broken(String broken) -> throw LogDamage.at(path, offset, broken);
+          case FrameStep.Broken(String broken) when isPartlyWritten() -> broken;
+          case FrameStep.Framed _ when isPartlyWritten() ->
+              "a part of the record was never written";
+          case FrameStep.Broken(String broken) -> throw LogDamage.atOffset(path, offset, broken);
           case FrameStep.Framed _ ->
-              throw LogDamage.at(path, offset, "its checksum does not match");
+              throw LogDamage.atOffset(path, offset, "its checksum does not match");
         };
-    long later = laterBatch();
+    long later = findLaterBatch();
     if (later >= 0) {
-      throw LogDamage.at(
-          path, offset, why + ", but a later batch exists at offset %d".formatted(later));
+      throw LogDamage.atOffset(
+          path, offset, reason + ", but a later batch exists at offset %d".formatted(later));
     }
-    return why;
+    return reason;
   }
 
   /// Whether the record is intact but its length field or padding is corrupt. Two cases are torn
   /// writes instead: the length field is in the previous sector and was never written, or the file
   /// ends inside the padding.
-  private boolean wholeBesideItsFrame() throws IOException {
-    Optional<LogRecord> record = input.withoutLengthField(offset);
-    if (record.isEmpty() || !continues(crcBefore, record.get())) {
+  private boolean isOnlyFramingCorrupt() throws IOException {
+    Optional<LogRecord> record = input.readIgnoringLengthField(offset);
+    if (record.isEmpty() || !continuesCrc(crcBefore, record.get())) {
       return false;
     }
-    if (input.at(offset) instanceof FrameStep.Nothing) {
+    if (input.readFrame(offset) instanceof FrameStep.Nothing) {
       return (offset + Long.BYTES) % SegmentInput.SECTOR_BYTES != 0;
     }
     boolean rightLength = input.recordBytes(offset) == record.get().end() - offset - Long.BYTES;
-    return !rightLength || !input.endsInside(offset);
+    return !rightLength || !input.isTruncated(offset);
   }
 
-  private boolean wasCut() throws IOException {
-    return input.endsInside(offset) || input.hasZeroSector(offset);
+  private boolean isPartlyWritten() throws IOException {
+    return input.isTruncated(offset) || input.hasZeroSector(offset);
   }
 
   /// Returns the offset of a later batch, or -1 if there is none. A later batch is recognized by a
   /// record that continues the CRC of a hard state record, because a hard state ends each batch.
-  private long laterBatch() throws IOException {
+  private long findLaterBatch() throws IOException {
     long at = offset + Long.BYTES;
     while (at < input.size()) {
       long next = input.firstNonZero(at);
@@ -85,7 +86,7 @@ final class TornBatch {
       if (at >= input.size()) {
         break;
       }
-      if (input.at(at) instanceof FrameStep.Framed(LogRecord record)) {
+      if (input.readFrame(at) instanceof FrameStep.Framed(LogRecord record)) {
         long later = endOfBatchInChain(record);
         if (later >= 0) {
           return later;
@@ -98,8 +99,8 @@ final class TornBatch {
 
   private long endOfBatchInChain(LogRecord start) throws IOException {
     LogRecord last = start;
-    while (input.at(last.end()) instanceof FrameStep.Framed(LogRecord next)
-        && continues(last.crc(), next)) {
+    while (input.readFrame(last.end()) instanceof FrameStep.Framed(LogRecord next)
+        && continuesCrc(last.crc(), next)) {
       if (last.type() == RecordType.STATE) {
         return last.end();
       }
@@ -108,7 +109,7 @@ final class TornBatch {
     return -1;
   }
 
-  private static boolean continues(int crcBefore, LogRecord record) {
+  private static boolean continuesCrc(int crcBefore, LogRecord record) {
     if (record.type() == RecordType.CRC) {
       return record.crc() == crcBefore;
     }

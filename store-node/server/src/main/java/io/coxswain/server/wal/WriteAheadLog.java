@@ -25,8 +25,8 @@ public final class WriteAheadLog implements Closeable {
   /// The maximum number of segments kept for lagging followers, including the current segment.
   private static final int CATCH_UP_SEGMENTS = 3;
 
-  private static final String UNFINISHED = ".tmp";
-  private static final String NEXT_SEGMENT = "next" + UNFINISHED;
+  private static final String TEMP_SUFFIX = ".tmp";
+  private static final String NEXT_SEGMENT = "next" + TEMP_SUFFIX;
 
   private final Disk disk;
   private final String directory;
@@ -34,7 +34,7 @@ public final class WriteAheadLog implements Closeable {
   private final LogIdentity identity;
   private final ArrayDeque<SegmentName> segments;
   private final SegmentOutput output;
-  private final EntryPlaces places;
+  private final EntryPlaces entryLocations;
   private Disk.File tail;
   private HardState hardState;
 
@@ -59,7 +59,7 @@ public final class WriteAheadLog implements Closeable {
     this.segmentBytes = place.segmentBytes;
     this.segments = new ArrayDeque<>(segments);
     this.output = new SegmentOutput(tail, end.offset(), end.crc());
-    this.places = end.places();
+    this.entryLocations = end.entryLocations();
     this.tail = tail;
     this.snapshotSequence = end.snapshotSequence();
     this.snapshotIndex = end.recovered().snapshot().index();
@@ -82,9 +82,9 @@ public final class WriteAheadLog implements Closeable {
   /// Reads the member and cluster IDs from the header of the first segment.
   ///
   /// @throws StoreFault `LOG_DAMAGED` if the header does not contain them
-  public static LogIdentity identity(Disk disk, String directory) throws IOException {
-    return LogIdentity.found(
-        disk, directory + "/" + SegmentName.allIn(disk, directory).getFirst().fileName());
+  public static LogIdentity readIdentity(Disk disk, String directory) throws IOException {
+    return LogIdentity.readFrom(
+        disk, directory + "/" + SegmentName.listSegments(disk, directory).getFirst().fileName());
   }
 
   /// Creates a WAL atomically. The directory must not exist.
@@ -95,19 +95,19 @@ public final class WriteAheadLog implements Closeable {
 
   static WriteAheadLog create(Disk disk, String directory, LogIdentity identity, long segmentBytes)
       throws IOException {
-    String unfinished = directory + UNFINISHED;
-    disk.delete(unfinished);
-    disk.createDirectories(unfinished);
+    String temporary = directory + TEMP_SUFFIX;
+    disk.delete(temporary);
+    disk.createDirectories(temporary);
     SegmentName name = new SegmentName(0, 0);
-    try (Disk.File file = disk.create(unfinished + "/" + name.fileName())) {
+    try (Disk.File file = disk.create(temporary + "/" + name.fileName())) {
       SegmentOutput output = new SegmentOutput(file, 0, 0);
-      output.crcRecord();
-      output.bytesRecord(RecordType.METADATA, identity.encode());
-      output.bytesRecord(RecordType.SNAPSHOT, LogSnapshot.BIRTH.encode());
+      output.writeCrcRecord();
+      output.writeRecord(RecordType.METADATA, identity.encode());
+      output.writeRecord(RecordType.SNAPSHOT, LogSnapshot.INITIAL.encode());
       output.sync();
     }
-    disk.syncDirectory(unfinished);
-    disk.rename(unfinished, directory);
+    disk.syncDirectory(temporary);
+    disk.rename(temporary, directory);
     return open(disk, directory, segmentBytes).log();
   }
 
@@ -134,22 +134,23 @@ public final class WriteAheadLog implements Closeable {
 
   static Opened open(Disk disk, String directory, long segmentBytes, long catchUpEntries)
       throws IOException {
-    List<SegmentName> segments = SegmentName.allIn(disk, directory);
+    List<SegmentName> segments = SegmentName.listSegments(disk, directory);
     LogReader.End end =
-        LogDamage.confirming(() -> new LogReader(disk, directory, segments, catchUpEntries).read());
+        LogDamage.retryOnCorruption(
+            () -> new LogReader(disk, directory, segments, catchUpEntries).read());
     disk.delete(directory + "/" + NEXT_SEGMENT);
     Disk.File tail = disk.open(directory + "/" + segments.getLast().fileName());
     WriteAheadLog log =
         new WriteAheadLog(new Place(disk, directory, segmentBytes), segments, tail, end);
-    log.guarded("Securing", () -> log.secure(end));
+    log.runOrFault("Securing", () -> log.syncRecovered(end));
     return new Opened(log, end.recovered());
   }
 
   /// Makes the recovered data durable. It may exist only in the page cache, if the previous process
   /// was killed before an fsync or exited after a failed one. A failed fsync marks the pages as
   /// clean, so the last batch is written again.
-  private void secure(LogReader.End end) throws IOException {
-    SegmentOutput.writeAgain(tail, end.lastBatch(), end.offset());
+  private void syncRecovered(LogReader.End end) throws IOException {
+    SegmentOutput.rewrite(tail, end.lastBatch(), end.offset());
     if (end.recovered().tornTail().isPresent()) {
       SegmentOutput.writeZeros(tail, end.offset(), tail.size());
     }
@@ -164,17 +165,17 @@ public final class WriteAheadLog implements Closeable {
   /// Adds entries to the batch. The first replaces all entries at or after its index.
   public void append(List<Entry> entries) {
     for (Entry entry : entries) {
-      places.put(
+      entryLocations.put(
           entry.index(),
           new EntryPlaces.Place(segments.getLast().sequence(), output.offset(), output.crc()));
-      guarded("Appending to", () -> output.entry(entry));
+      runOrFault("Appending to", () -> output.writeEntry(entry));
       lastIndex = entry.index();
       unsynced = true;
     }
   }
 
   /// Sets the hard state that is written at the end of the batch.
-  public void hardState(HardState next) {
+  public void setHardState(HardState next) {
     unsynced |= !next.equals(hardState);
     hardState = next;
   }
@@ -183,11 +184,11 @@ public final class WriteAheadLog implements Closeable {
   /// last entry, or its term differs from that of the entry at its index, it replaces the whole
   /// log. A snapshot older than the last one is ignored, because a slow flush can finish after a
   /// leader's snapshot was installed.
-  public void snapshot(LogSnapshot snapshot) {
+  public void appendSnapshot(LogSnapshot snapshot) {
     if (snapshot.index() < snapshotIndex) {
       return;
     }
-    guarded("Appending to", () -> output.bytesRecord(RecordType.SNAPSHOT, snapshot.encode()));
+    runOrFault("Appending to", () -> output.writeRecord(RecordType.SNAPSHOT, snapshot.encode()));
     lastIndex = Math.max(lastIndex, snapshot.index());
     snapshotSequence = segments.getLast().sequence();
     snapshotIndex = snapshot.index();
@@ -201,37 +202,37 @@ public final class WriteAheadLog implements Closeable {
     if (!unsynced) {
       return 0;
     }
-    guarded(
+    runOrFault(
         "Syncing",
         () -> {
           if (!hardState.equals(HardState.INITIAL)) {
-            output.state(hardState);
+            output.writeHardState(hardState);
           }
           output.sync();
         });
     unsynced = false;
     long bytes = output.offset() - batchStart;
     if (output.offset() >= segmentBytes) {
-      guarded("Starting a new segment of", this::cut);
+      runOrFault("Starting a new segment of", this::cutSegment);
     }
     batchStart = output.offset();
     return bytes;
   }
 
   /// Deletes the segments that have no entry after `index`, oldest first. Each deletion is durable
-  /// before the next starts. The caller must first fsync a [#snapshot(LogSnapshot)] at or above
+  /// before the next starts. The caller must first fsync a [#appendSnapshot(LogSnapshot)] at or above
   /// `index`.
   public void release(long index) {
-    places.dropThrough(index);
-    guarded("Releasing segments of", () -> releaseThrough(index));
+    entryLocations.dropThrough(index);
+    runOrFault("Releasing segments of", () -> releaseThrough(index));
   }
 
   /// Returns the index up to which entries may be released, at most that of the last snapshot. For
   /// lagging followers it keeps up to `catchUpEntries` earlier entries, within the last
   /// [#CATCH_UP_SEGMENTS] segments.
-  long releasable(long catchUpEntries) {
-    int dispensable = Math.max(0, segments.size() - CATCH_UP_SEGMENTS);
-    SegmentName oldestKept = segments.stream().skip(dispensable).findFirst().orElseThrow();
+  long releasableIndex(long catchUpEntries) {
+    int excessSegments = Math.max(0, segments.size() - CATCH_UP_SEGMENTS);
+    SegmentName oldestKept = segments.stream().skip(excessSegments).findFirst().orElseThrow();
     long released = Math.max(snapshotIndex - catchUpEntries, oldestKept.firstIndex() - 1);
     return Math.min(snapshotIndex, released);
   }
@@ -241,13 +242,13 @@ public final class WriteAheadLog implements Closeable {
   ///
   /// @throws StoreFault `LOG_DAMAGED` if an entry is corrupt
   public List<Entry> read(long from, long bytesMax) {
-    if (from <= places.baseIndex() || from > places.lastIndex()) {
+    if (from <= entryLocations.baseIndex() || from > entryLocations.lastIndex()) {
       return List.of();
     }
     try {
-      return LogDamage.confirming(() -> {
+      return LogDamage.retryOnCorruption(() -> {
         try (EntryReader reader = new EntryReader(disk, directory, segments)) {
-          return reader.read(places, from, bytesMax);
+          return reader.read(entryLocations, from, bytesMax);
         }
       });
     } catch (IOException failure) {
@@ -276,17 +277,17 @@ public final class WriteAheadLog implements Closeable {
     tail.close();
   }
 
-  private void cut() throws IOException {
+  private void cutSegment() throws IOException {
     SegmentName name = new SegmentName(segments.getLast().sequence() + 1, lastIndex + 1);
-    String unfinished = directory + "/" + NEXT_SEGMENT;
-    disk.delete(unfinished);
-    Disk.File next = disk.create(unfinished);
+    String temporary = directory + "/" + NEXT_SEGMENT;
+    disk.delete(temporary);
+    Disk.File next = disk.create(temporary);
     output.switchTo(next);
-    output.crcRecord();
-    output.bytesRecord(RecordType.METADATA, identity.encode());
-    output.state(hardState);
+    output.writeCrcRecord();
+    output.writeRecord(RecordType.METADATA, identity.encode());
+    output.writeHardState(hardState);
     output.sync();
-    disk.rename(unfinished, directory + "/" + name.fileName());
+    disk.rename(temporary, directory + "/" + name.fileName());
     disk.syncDirectory(directory);
     tail.close();
     tail = next;
@@ -295,13 +296,13 @@ public final class WriteAheadLog implements Closeable {
 
   private void releaseThrough(long index) throws IOException {
     while (segments.getFirst().sequence() < snapshotSequence
-        && second().firstIndex() <= index + 1) {
+        && secondSegment().firstIndex() <= index + 1) {
       disk.purge(directory, segments.getFirst().fileName());
       segments.removeFirst();
     }
   }
 
-  private SegmentName second() {
+  private SegmentName secondSegment() {
     return segments.stream().skip(1).findFirst().orElseThrow();
   }
 
@@ -310,13 +311,13 @@ public final class WriteAheadLog implements Closeable {
     return slash < 0 ? "" : directory.substring(0, slash);
   }
 
-  private void guarded(String doing, Step step) {
+  private void runOrFault(String action, Step step) {
     try {
       step.run();
     } catch (IOException failure) {
       throw new StoreFault(
           FaultCode.LOG_WRITE_FAILED,
-          "%s the WAL in %s failed".formatted(doing, directory),
+          "%s the WAL in %s failed".formatted(action, directory),
           "of an I/O error: " + failure.getMessage(),
           "The member stops because the contents of the WAL are uncertain. Free disk"
               + " space or repair the disk, then restart the member. It will recover from the"

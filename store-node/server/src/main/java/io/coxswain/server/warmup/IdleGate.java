@@ -13,8 +13,8 @@ final class IdleGate {
   }
 
   private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
-  private static final long CLIENTS_PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long CPU_PATIENCE_NANOS = Duration.ofSeconds(8).toNanos();
+  private static final long CLIENTS_BUSY_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+  private static final long CPU_BUSY_NANOS_MAX = Duration.ofSeconds(8).toNanos();
   private static final long THROTTLED_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
   /// The warm-up yields to clients above this rate. Probes and a light load stay below it, and
@@ -74,7 +74,7 @@ final class IdleGate {
   Verdict check(long nowNanos) {
     if (nowNanos - last.atNanos >= SAMPLE_NANOS) {
       Sample now = sample(nowNanos);
-      verdict = compare(last, now);
+      verdict = evaluate(last, now);
       last = now;
     }
     return exceedsBudget(nowNanos) && verdict == Verdict.RUN ? Verdict.PAUSE : verdict;
@@ -85,7 +85,7 @@ final class IdleGate {
         nowNanos, load.requests(), load.idleNanos(), budgetCores > 0 ? load.throttledPeriods() : 0);
   }
 
-  private Verdict compare(Sample before, Sample now) {
+  private Verdict evaluate(Sample before, Sample now) {
     if (now.throttled > before.throttled) {
       resumeAtNanos = now.atNanos + THROTTLED_PAUSE_NANOS;
     }
@@ -95,8 +95,8 @@ final class IdleGate {
     quietAtNanos = quiet ? now.atNanos : quietAtNanos;
     idleAtNanos = idle ? now.atNanos : idleAtNanos;
     if (!load.hasSpareHeap()
-        || now.atNanos - quietAtNanos > CLIENTS_PATIENCE_NANOS
-        || now.atNanos - idleAtNanos > CPU_PATIENCE_NANOS) {
+        || now.atNanos - quietAtNanos > CLIENTS_BUSY_NANOS_MAX
+        || now.atNanos - idleAtNanos > CPU_BUSY_NANOS_MAX) {
       return Verdict.STOP;
     }
     // High pressure only pauses the warm-up. It decays over many seconds, and restarting the

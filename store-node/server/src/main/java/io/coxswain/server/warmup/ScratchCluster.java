@@ -201,12 +201,12 @@ public final class ScratchCluster implements Closeable {
         loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
             .await(CLOSE_MILLIS_MAX));
     ChannelCredentials credentials =
-        transport.clientTls ? tls.client() : InsecureChannelCredentials.create();
+        transport.clientTls ? tls.clientCredentials() : InsecureChannelCredentials.create();
     for (int port : ports.subList(0, SIZE)) {
       ManagedChannel channel =
           NettyChannelBuilder.forAddress(new InetSocketAddress(host, port), credentials)
               .eventLoopGroup(loop)
-              .channelType(Sockets.connecting(false))
+              .channelType(Sockets.clientChannelType(false))
               .directExecutor()
               .disableRetry()
               .build();

@@ -35,7 +35,7 @@ final class ScratchTls {
     Instant now = Instant.ofEpochMilli(new SystemClock().wallMillis());
     Instant from = now.minus(VALIDITY);
     Instant until = now.plus(VALIDITY);
-    KeyedCertificate ca = Issuer.authority("CN=warm-up CA", from, until);
+    KeyedCertificate ca = Issuer.createCa("CN=warm-up CA", from, until);
     // Connections to any loopback address come from 127.0.0.1.
     KeyedCertificate member =
         Issuer.issue(
@@ -60,7 +60,7 @@ final class ScratchTls {
         prefix + "client-cert-auth=true");
   }
 
-  ChannelCredentials client() throws IOException {
+  ChannelCredentials clientCredentials() throws IOException {
     return TlsChannelCredentials.newBuilder()
         .trustManager(file(CA))
         .keyManager(file(CERTIFICATE), file(KEY))

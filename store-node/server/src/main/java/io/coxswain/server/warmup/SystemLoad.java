@@ -51,7 +51,7 @@ public final class SystemLoad implements Load {
   /// Reserves enough heap for the real member to double its current usage.
   @Override
   public boolean hasSpareHeap() {
-    long taken = Arrays.stream(Share.values()).mapToLong(memory::taken).sum();
+    long taken = Arrays.stream(Share.values()).mapToLong(memory::used).sum();
     return memory.plan().heapBytes() - 2 * taken > HEAP_BYTES_NEEDED;
   }
 
@@ -65,7 +65,7 @@ public final class SystemLoad implements Load {
   public long idleNanos() {
     return NANOS_PER_TICK
         * CPU_TIMES
-            .matcher(text("/proc/stat"))
+            .matcher(readText("/proc/stat"))
             .results()
             .filter(cpu -> allowedCpus.get().testBit(Integer.parseInt(cpu.group(1))))
             .mapToLong(cpu -> Long.parseLong(cpu.group(2)) + Long.parseLong(cpu.group(3)))
@@ -93,12 +93,12 @@ public final class SystemLoad implements Load {
   }
 
   private BigInteger readAllowedCpus() {
-    Matcher mask = ALLOWED_CPUS.matcher(text("/proc/self/status"));
+    Matcher mask = ALLOWED_CPUS.matcher(readText("/proc/self/status"));
     return mask.find() ? new BigInteger(mask.group(1).replace(",", ""), 16) : BigInteger.ZERO;
   }
 
   /// Returns an empty string for an unreadable file, so that such a host never looks idle.
-  private String text(String path) {
+  private String readText(String path) {
     try {
       return new String(files.read(path), StandardCharsets.US_ASCII);
     } catch (IOException unreadable) {

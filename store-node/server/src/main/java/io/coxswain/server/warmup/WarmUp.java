@@ -88,7 +88,7 @@ public final class WarmUp {
     }
   }
 
-  private Optional<String> obstacle() {
+  private Optional<String> skipReason() {
 
     if (!Epoll.isAvailable()) {
       return Optional.of("epoll is not available");
@@ -112,9 +112,9 @@ public final class WarmUp {
     if (cancelled || !Jvm.usesC2()) {
       return;
     }
-    Optional<String> obstacle = obstacle();
-    if (obstacle.isPresent()) {
-      LOG.atInfo().addKeyValue("reason", obstacle.get()).log("JIT warm-up skipped");
+    Optional<String> skipReason = skipReason();
+    if (skipReason.isPresent()) {
+      LOG.atInfo().addKeyValue("reason", skipReason.get()).log("JIT warm-up skipped");
       return;
     }
     try (MutedThreads _ = new MutedThreads()) {
@@ -195,10 +195,10 @@ public final class WarmUp {
       }
       cluster.start();
       Workload workload = new Workload(cluster, () -> requests++);
-      workload.round();
+      workload.runRound();
       workload.failOver();
       while (unfinished.getAsBoolean()) {
-        workload.round();
+        workload.runRound();
       }
     } catch (Pace.Stopped _) {
       // The compiled code stays, and the caller may start another cluster.

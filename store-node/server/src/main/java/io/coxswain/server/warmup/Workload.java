@@ -93,7 +93,7 @@ final class Workload {
   }
 
   /// Sends a few hundred requests while watches are open, and then transfers leadership.
-  void round() throws IOException, InterruptedException {
+  void runRound() throws IOException, InterruptedException {
     findLeader();
     long compactable = revision;
     try (Context.CancellableContext streams = Context.current().withCancellation()) {
@@ -102,7 +102,7 @@ final class Workload {
       for (int i = 0; i < STEPS_PER_ROUND; i++) {
         step(steps++);
       }
-      burst();
+      sendBurst();
     }
     if (compactable > 0 && revision > compactable) {
       call(
@@ -180,7 +180,7 @@ final class Workload {
             .build());
   }
 
-  private void burst() throws IOException, InterruptedException {
+  private void sendBurst() throws IOException, InterruptedException {
     cluster.awaitTurn();
     List<Future<?>> calls = new ArrayList<>();
     for (int i = 0; i < BURST; i++) {
@@ -188,7 +188,7 @@ final class Workload {
       calls.add(send(i, KVGrpc.getRangeMethod(), get(steps + i).build()));
     }
     for (Future<?> call : calls) {
-      response(call);
+      awaitResponse(call);
     }
   }
 
@@ -232,7 +232,7 @@ final class Workload {
   private <Q, R> Optional<R> call(int member, MethodDescriptor<Q, R> method, Q request)
       throws IOException, InterruptedException {
     cluster.awaitTurn();
-    return response(send(member, method, request));
+    return awaitResponse(send(member, method, request));
   }
 
   /// Sets a deadline on some requests only, because real clients differ in this.
@@ -250,7 +250,7 @@ final class Workload {
   }
 
   /// Empty after a transient error.
-  private <R> Optional<R> response(Future<R> call) throws IOException, InterruptedException {
+  private <R> Optional<R> awaitResponse(Future<R> call) throws IOException, InterruptedException {
     try {
       R response = call.get(CALL_SECONDS_MAX, TimeUnit.SECONDS);
       onResponse.run();

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 /// then again from the lowest watcher. New watchers at old revisions therefore cannot starve those
 /// that are further along.
 final class CatchUp {
-  static final long PIECE_BYTES_MAX = 1 << 20;
+  static final long BATCH_BYTES_MAX = 1 << 20;
 
   private static final String DAMAGED =
       "this member's state store is damaged in the requested history; try another member";
@@ -30,13 +30,13 @@ final class CatchUp {
   /// @param events the event limit; an event counts once for each watcher that receives it
   private record Bounds(long bytes, int watchers, long events) {}
 
-  private static final Bounds EFFICIENT = new Bounds(PIECE_BYTES_MAX, 4096, Long.MAX_VALUE);
+  private static final Bounds EFFICIENT = new Bounds(BATCH_BYTES_MAX, 4096, Long.MAX_VALUE);
 
   /// The limits while users share the lane. They are small because other users' live events wait
   /// for the current step.
   private static final Bounds SHORT = new Bounds(64 << 10, 64, 512);
 
-  private final WatcherTable roster;
+  private final WatcherTable table;
   private final Delivery delivery;
   private final RevisionRing ring;
   private final KvReads reads;
@@ -45,7 +45,7 @@ final class CatchUp {
   private final Pacing pacing;
 
   CatchUp(
-      WatcherTable roster,
+      WatcherTable table,
       Delivery delivery,
       RevisionRing ring,
       KvReads reads,
@@ -54,7 +54,7 @@ final class CatchUp {
       Pacing pacing) {
     this.large = large;
     this.pacing = pacing;
-    this.roster = roster;
+    this.table = table;
     this.delivery = delivery;
     this.ring = ring;
     this.reads = reads;
@@ -67,7 +67,7 @@ final class CatchUp {
   /// @param current the revision up to which live watchers have been served
   /// @return whether another step should follow immediately
   boolean step(long current) {
-    Map.Entry<Holder, Backlog> turn = roster.nextBacklog().orElse(null);
+    Map.Entry<Holder, Backlog> turn = table.nextBacklog().orElse(null);
     if (turn == null) {
       return false;
     }
@@ -76,29 +76,29 @@ final class CatchUp {
         turn.getKey(),
         Work.WATCH,
         () -> {
-          settleAhead(backlog, current);
+          markCaughtUpSynced(backlog, current);
           stepInRing(backlog, current);
           stepInHistory(backlog, current);
         });
-    return !roster.nobodyCatchesUp();
+    return !table.hasNoBacklog();
   }
 
   private Bounds bounds() {
-    return roster.isShared() || pacing.isPacing() ? SHORT : EFFICIENT;
+    return table.isShared() || pacing.isPacing() ? SHORT : EFFICIENT;
   }
 
   /// Cancels a watcher because a revision that it needs was compacted.
   void cancelCompacted(Watcher watcher, long compacted) {
-    roster.remove(watcher);
+    table.remove(watcher);
     // As in etcd, the reason is empty, because the compact revision identifies the error.
     watcher.stream()
         .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), compacted, ""));
   }
 
   /// Marks the watchers that need only future revisions as synced.
-  private void settleAhead(Backlog backlog, long current) {
-    for (Watcher watcher : group(backlog.from(current + 1), Long.MAX_VALUE, bounds())) {
-      roster.move(watcher, new WatcherState.Synced(watcher.place().next()));
+  private void markCaughtUpSynced(Backlog backlog, long current) {
+    for (Watcher watcher : selectWatchers(backlog.from(current + 1), Long.MAX_VALUE, bounds())) {
+      table.move(watcher, new WatcherState.Synced(watcher.state().next()));
     }
   }
 
@@ -108,13 +108,13 @@ final class CatchUp {
     if (inRing.isEmpty()) {
       return;
     }
-    List<SharedRevision> piece =
+    List<SharedRevision> batch =
         ring.read(inRing.firstKey().next(), bounds().bytes()).stream()
             .filter(revision -> revision.revision() <= current)
             .toList();
     // The batch is empty if the ring has just evicted the revision. The history then serves it.
-    if (!piece.isEmpty()) {
-      serve(new Piece(piece, piece.getLast().revision()), inRing, current);
+    if (!batch.isEmpty()) {
+      serve(new Piece(batch, batch.getLast().revision()), inRing, current);
     }
   }
 
@@ -136,22 +136,22 @@ final class CatchUp {
         backlog.sweep = from + 1;
         return;
       }
-      Piece piece = readHistory(from, end);
-      if (piece.through() < from) {
-        large.divide(from, group(above, from, EFFICIENT), current);
+      Piece batch = readHistory(from, end);
+      if (batch.through() < from) {
+        large.assignParts(from, selectWatchers(above, from, EFFICIENT), current);
         backlog.sweep = from;
       } else {
-        backlog.sweep = piece.through() + 1;
-        serve(piece, above, current);
+        backlog.sweep = batch.through() + 1;
+        serve(batch, above, current);
       }
     } catch (KvReads.RevisionCompacted _) {
       cancelAllCompacted(backlog, reads.compactedRevision());
     } catch (UncheckedIOException failure) {
-      if (StateStore.Damaged.in(failure).isEmpty()) {
+      if (StateStore.Damaged.findIn(failure).isEmpty()) {
         throw failure;
       }
       for (Watcher watcher : firstBelow(above, from + 1)) {
-        roster.remove(watcher);
+        table.remove(watcher);
         watcher.stream()
             .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), 0, DAMAGED));
       }
@@ -164,10 +164,10 @@ final class CatchUp {
     }
   }
 
-  /// Unlike [#group], this includes the watchers in the middle of a large revision.
+  /// Unlike [#selectWatchers], this includes the watchers in the middle of a large revision.
   private List<Watcher> firstBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
     return watchers.values().stream()
-        .takeWhile(watcher -> watcher.place().next() < revision)
+        .takeWhile(watcher -> watcher.state().next() < revision)
         .limit(bounds().watchers())
         .toList();
   }
@@ -184,7 +184,7 @@ final class CatchUp {
         Change change = cursor.change();
         long revision = change.revision().main();
         if (!changes.isEmpty() && changes.getFirst().revision().main() != revision) {
-          bytes += keep(changes, revisions);
+          bytes += addRevision(changes, revisions);
           changes = new ArrayList<>();
           revisionBytes = 0;
           if (bytes >= bounds().bytes()) {
@@ -201,28 +201,28 @@ final class CatchUp {
         changes.add(change);
       }
       if (!changes.isEmpty()) {
-        keep(changes, revisions);
+        addRevision(changes, revisions);
       }
     }
     return new Piece(revisions, end);
   }
 
-  private static long keep(List<Change> changes, List<SharedRevision> into) {
+  private static long addRevision(List<Change> changes, List<SharedRevision> into) {
     SharedRevision shared =
         new SharedRevision(new AppliedRevision(changes.getFirst().revision().main(), changes));
     into.add(shared);
     return shared.bytes();
   }
 
-  private void serve(Piece piece, SortedMap<Backlog.Spot, Watcher> from, long current) {
-    List<Watcher> group = group(from, piece.through(), bounds());
+  private void serve(Piece batch, SortedMap<Backlog.Spot, Watcher> from, long current) {
+    List<Watcher> group = selectWatchers(from, batch.through(), bounds());
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
-    long through = findFor(interests, piece);
+    long through = collectEvents(interests, batch);
     for (Watcher watcher : group) {
       if (delivery.flush(watcher, through)) {
-        long next = Math.max(watcher.place().next(), through + 1);
-        roster.advance(watcher, next, current);
+        long next = Math.max(watcher.state().next(), through + 1);
+        table.advance(watcher, next, current);
       }
     }
   }
@@ -231,31 +231,31 @@ final class CatchUp {
   /// their previous values are too large.
   ///
   /// @return the last revision that was processed
-  private long findFor(WatcherGroup interests, Piece piece) {
+  private long collectEvents(WatcherGroup interests, Piece batch) {
     long previousBytes = 0;
     long[] events = {0};
-    for (SharedRevision revision : piece.revisions()) {
+    for (SharedRevision revision : batch.revisions()) {
       for (int i = 0; i < revision.size(); i++) {
         int position = i;
         interests.forEachInterestedIn(
             revision.keyAt(i),
             watcher -> {
-              watcher.find(revision, position);
+              watcher.collect(revision, position);
               events[0]++;
             });
       }
       previousBytes += revision.previousBytes();
-      revision.forgetPrevious();
+      revision.dropPreviousValues();
       if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= bounds().events()) {
         return revision.revision();
       }
     }
-    return piece.through();
+    return batch.through();
   }
 
   /// Returns the first watchers whose next revision is at most `through`, up to the limit for one
   /// step. Skips those in the middle of a large revision.
-  private static List<Watcher> group(
+  private static List<Watcher> selectWatchers(
       SortedMap<Backlog.Spot, Watcher> from, long through, Bounds bounds) {
     return from.entrySet().stream()
         .takeWhile(entry -> entry.getKey().next() <= through)

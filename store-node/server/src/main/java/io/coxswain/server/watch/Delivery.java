@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.LongAdder;
 /// Sends a watcher's pending events, or blocks the watcher if its stream is not ready. Watch lane
 /// only.
 final class Delivery {
-  private final WatcherTable roster;
+  private final WatcherTable table;
   private final SendBudget budget;
   private final long fragmentBytesMax;
   private final LongAdder sentEvents = new LongAdder();
 
   /// @param fragmentBytesMax larger responses are split for watchers that allow fragments
-  Delivery(WatcherTable roster, SendBudget budget, long fragmentBytesMax) {
-    this.roster = roster;
+  Delivery(WatcherTable table, SendBudget budget, long fragmentBytesMax) {
+    this.table = table;
     this.budget = budget;
     this.fragmentBytesMax = fragmentBytesMax;
   }
@@ -32,15 +32,15 @@ final class Delivery {
   ///     pending or already sent
   /// @return false if the watcher was blocked
   boolean flush(Watcher watcher, long through) {
-    if (!watcher.hasFound()) {
+    if (!watcher.hasPending()) {
       return true;
     }
-    if (!accepts(watcher)) {
-      roster.move(watcher, new WatcherState.Blocked(watcher.foundFirst()));
-      watcher.dropFound();
+    if (!canSendTo(watcher)) {
+      table.move(watcher, new WatcherState.Blocked(watcher.firstPendingRevision()));
+      watcher.dropPending();
       return false;
     }
-    List<Event> events = watcher.takeFound();
+    List<Event> events = watcher.takePending();
     if (watcher.spec().fragment()) {
       sendInFragments(watcher, through, events);
     } else {
@@ -51,11 +51,11 @@ final class Delivery {
   }
 
   /// Whether a watcher may be sent events. If not, its stream is scheduled when that changes.
-  boolean accepts(Watcher watcher) {
-    return watcher.stream().isReadyFor(watcher) && budget.allowsEvents(watcher.stream());
+  boolean canSendTo(Watcher watcher) {
+    return watcher.stream().isReadyFor(watcher) && budget.tryAdmitEvents(watcher.stream());
   }
 
-  /// Sends events of a large revision, after [#accepts].
+  /// Sends events of a large revision, after [#canSendTo].
   ///
   /// @param more whether another fragment follows
   void sendPart(Watcher watcher, long revision, List<Event> events, boolean more) {

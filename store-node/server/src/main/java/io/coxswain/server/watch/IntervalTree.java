@@ -32,7 +32,7 @@ final class IntervalTree<V> {
   }
 
   /// Visits every value whose interval contains `key`, in interval order.
-  void forEachHolding(ByteString key, Consumer<? super V> action) {
+  void forEachContaining(ByteString key, Consumer<? super V> action) {
     visit(root, key, action);
   }
 
@@ -111,15 +111,15 @@ final class IntervalTree<V> {
   }
 
   private Node<V> balanced(Node<V> node) {
-    int lean = height(node.left) - height(node.right);
-    if (lean > 1) {
+    int balance = height(node.left) - height(node.right);
+    if (balance > 1) {
       Node<V> left = requireNonNull(node.left);
       if (height(left.left) < height(left.right)) {
         node.left = rotatedLeft(left);
       }
       return rotatedRight(node);
     }
-    if (lean < -1) {
+    if (balance < -1) {
       Node<V> right = requireNonNull(node.right);
       if (height(right.right) < height(right.left)) {
         node.right = rotatedRight(right);
@@ -188,11 +188,11 @@ final class IntervalTree<V> {
     void refresh() {
       height = 1 + Math.max(IntervalTree.height(left), IntervalTree.height(right));
       furthestEnd = interval.to();
-      reachAsFarAs(left);
-      reachAsFarAs(right);
+      extendFurthestEnd(left);
+      extendFurthestEnd(right);
     }
 
-    private void reachAsFarAs(@Nullable Node<V> child) {
+    private void extendFurthestEnd(@Nullable Node<V> child) {
       if (child != null && compareEnds(child.furthestEnd, furthestEnd) > 0) {
         furthestEnd = child.furthestEnd;
       }

@@ -24,19 +24,19 @@ final class LargeRevisions {
   /// @param bytes the memory that the watcher's whole part would take
   record Part(long first, long last, long bytes) {}
 
-  private final WatcherTable roster;
+  private final WatcherTable table;
   private final Delivery delivery;
   private final PastChanges past;
   private final long wholeBytesMax;
   private final long fragmentBytesMax;
 
   LargeRevisions(
-      WatcherTable roster,
+      WatcherTable table,
       Delivery delivery,
       PastChanges past,
       long wholeBytesMax,
       long fragmentBytesMax) {
-    this.roster = roster;
+    this.table = table;
     this.delivery = delivery;
     this.past = past;
     this.wholeBytesMax = wholeBytesMax;
@@ -51,7 +51,7 @@ final class LargeRevisions {
   /// Finds each watcher's part of `revision`. Watchers without a matching change advance past it.
   ///
   /// @param current the revision up to which live watchers have been served
-  void divide(long revision, List<Watcher> watchers, long current) {
+  void assignParts(long revision, List<Watcher> watchers, long current) {
     WatcherGroup interests = new WatcherGroup();
     watchers.forEach(interests::add);
     Map<Watcher, Part> parts = new HashMap<>();
@@ -63,7 +63,7 @@ final class LargeRevisions {
         interests.forEachInterestedIn(
             change.keyValue().getKey(),
             watcher -> {
-              if (watcher.wants(change.isDelete())) {
+              if (watcher.passesFilters(change.isDelete())) {
                 parts.merge(watcher, one, LargeRevisions::join);
               }
             });
@@ -72,7 +72,7 @@ final class LargeRevisions {
     for (Watcher watcher : watchers) {
       watcher.setUnsent(parts.get(watcher));
       if (watcher.unsent() == null) {
-        roster.advance(watcher, revision + 1, current);
+        table.advance(watcher, revision + 1, current);
       }
     }
   }
@@ -83,14 +83,14 @@ final class LargeRevisions {
 
   /// Sends one response of a watcher's part, or blocks the watcher if its stream is not ready.
   void sendNext(Watcher watcher, long current) {
-    long revision = watcher.place().next();
-    if (!delivery.accepts(watcher)) {
-      roster.move(watcher, new WatcherState.Blocked(revision));
+    long revision = watcher.state().next();
+    if (!delivery.canSendTo(watcher)) {
+      table.move(watcher, new WatcherState.Blocked(revision));
       return;
     }
     Part part = Objects.requireNonNull(watcher.unsent());
     if (isLarge(part.bytes()) && !watcher.spec().fragment() && !watcher.stream().joinsFragments()) {
-      roster.remove(watcher);
+      table.remove(watcher);
       watcher.stream()
           .send(
               new WatchOutlet.Notice.Cancelled(
@@ -107,7 +107,7 @@ final class LargeRevisions {
           more && isIn(cursor.change(), revision, part);
           more = cursor.next()) {
         Change change = cursor.change();
-        if (!watcher.wants(change.isDelete())
+        if (!watcher.passesFilters(change.isDelete())
             || !watcher.interval().contains(change.keyValue().getKey())) {
           continue;
         }
@@ -126,7 +126,7 @@ final class LargeRevisions {
     watcher.setUnsent(rest);
     delivery.sendPart(watcher, revision, events, rest != null);
     if (rest == null) {
-      roster.advance(watcher, revision + 1, current);
+      table.advance(watcher, revision + 1, current);
     }
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// schedules the stream on the watch lane. All other state is confined to that lane.
 final class OpenStream implements WatchStream {
   /// The maximum number of pending commands, far more than a client that reads its responses needs.
-  static final int ASKS_WAITING_MAX = 4096;
+  static final int PENDING_COMMANDS_MAX = 4096;
 
   /// The memory of a pending command, without its keys.
   private static final int COMMAND_BYTES = 256;
@@ -34,13 +34,13 @@ final class OpenStream implements WatchStream {
   private final Holder holder;
   private final FairPool commands;
   private final WatchOutlet outlet;
-  private final Consumer<OpenStream> callLane;
+  private final Consumer<OpenStream> scheduler;
   private final Ledger memory;
 
   // Shared with the client's thread. A stream is in the lane's queue at most once.
   private final ConcurrentLinkedQueue<Pending> inbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicBoolean called = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
   private volatile boolean closed;
 
   // Confined to the watch lane.
@@ -58,13 +58,13 @@ final class OpenStream implements WatchStream {
   /// watcher.
   private final List<WatchOutlet.Notice> postponed = new ArrayList<>();
 
-  /// @param callLane queues the stream for the watch lane; not called again until [#answerCall()]
+  /// @param scheduler queues the stream for the watch lane; not called again until [#clearScheduled()]
   /// @param memory accounts for the keys of pending commands
   /// @param commands bounds the pending commands of all streams
   OpenStream(
       long number,
       WatchOutlet outlet,
-      Consumer<OpenStream> callLane,
+      Consumer<OpenStream> scheduler,
       Ledger memory,
       FairPool commands) {
     this.commands = commands;
@@ -72,30 +72,30 @@ final class OpenStream implements WatchStream {
     this.holder = account.holder();
     this.number = number;
     this.outlet = outlet;
-    this.callLane = callLane;
+    this.scheduler = scheduler;
     this.memory = memory;
   }
 
   @Override
   public void create(long watchId, WatchSpec spec) {
-    ask(new WatchCommand.Create(watchId, spec));
+    submit(new WatchCommand.Create(watchId, spec));
   }
 
   @Override
   public void cancel(long watchId) {
-    ask(new WatchCommand.Cancel(watchId));
+    submit(new WatchCommand.Cancel(watchId));
   }
 
   @Override
   public void requestProgress() {
-    ask(new WatchCommand.Progress());
+    submit(new WatchCommand.Progress());
   }
 
   @Override
   public CompletableFuture<Boolean> finish(boolean onlyIfSynced) {
     CompletableFuture<Boolean> finished = new CompletableFuture<>();
     try {
-      ask(new WatchCommand.Finish(onlyIfSynced, finished));
+      submit(new WatchCommand.Finish(onlyIfSynced, finished));
     } catch (TooManyWatchCommands full) {
       finished.complete(false);
     }
@@ -104,51 +104,51 @@ final class OpenStream implements WatchStream {
 
   @Override
   public void onReady() {
-    call();
+    schedule();
   }
 
   @Override
   public void close() {
     closed = true;
-    call();
+    schedule();
   }
 
-  private void ask(WatchCommand ask) {
-    FairPool.Reservation reservation = commands.open(holder, outlet::cutOff);
-    if (waiting.incrementAndGet() > ASKS_WAITING_MAX
-        || !reservation.tryResize((long) COMMAND_BYTES + ask.bytes())) {
+  private void submit(WatchCommand command) {
+    FairPool.Reservation reservation = commands.open(holder, outlet::abort);
+    if (waiting.incrementAndGet() > PENDING_COMMANDS_MAX
+        || !reservation.tryResize((long) COMMAND_BYTES + command.bytes())) {
       waiting.decrementAndGet();
       throw new TooManyWatchCommands();
     }
-    memory.take(Share.REQUESTS, ask.bytes());
-    inbox.add(new Pending(ask, reservation));
-    call();
+    memory.reserve(Share.REQUESTS, command.bytes());
+    inbox.add(new Pending(command, reservation));
+    schedule();
   }
 
-  private void call() {
-    if (called.compareAndSet(false, true)) {
-      callLane.accept(this);
+  private void schedule() {
+    if (scheduled.compareAndSet(false, true)) {
+      scheduler.accept(this);
     }
   }
 
   /// Called when the lane starts to process the stream, so that a later command schedules it again.
-  void answerCall() {
-    called.set(false);
+  void clearScheduled() {
+    scheduled.set(false);
   }
 
-  Optional<WatchCommand> nextAsk() {
-    Optional<Pending> ask = Optional.ofNullable(inbox.poll());
-    ask.ifPresent(one -> {
+  Optional<WatchCommand> pollCommand() {
+    Optional<Pending> pending = Optional.ofNullable(inbox.poll());
+    pending.ifPresent(one -> {
       waiting.decrementAndGet();
-      memory.giveBack(Share.REQUESTS, one.command().bytes());
+      memory.release(Share.REQUESTS, one.command().bytes());
       one.reservation().release();
     });
-    return ask.map(Pending::command);
+    return pending.map(Pending::command);
   }
 
   boolean isSynced() {
     return watchers.values().stream()
-        .allMatch(watcher -> watcher.place() instanceof WatcherState.Synced);
+        .allMatch(watcher -> watcher.state() instanceof WatcherState.Synced);
   }
 
   boolean isClosed() {
@@ -187,14 +187,15 @@ final class OpenStream implements WatchStream {
       reservedFor = null;
       postponed.forEach(outlet::send);
       postponed.clear();
-      call();
+      schedule();
     }
   }
 
-  void showWatchers(WatchHub.Visitor visitor) {
+  void visitWatchers(WatchHub.Visitor visitor) {
     String client = outlet.client();
     for (Watcher watcher : watchers.values()) {
-      visitor.sees(client, watcher.spec().key(), !(watcher.place() instanceof WatcherState.Synced));
+      visitor.visitWatcher(
+          client, watcher.spec().key(), !(watcher.state() instanceof WatcherState.Synced));
     }
   }
 
@@ -218,8 +219,8 @@ final class OpenStream implements WatchStream {
     return holder;
   }
 
-  void cutOff() {
-    outlet.cutOff();
+  void abort() {
+    outlet.abort();
   }
 
   long number() {

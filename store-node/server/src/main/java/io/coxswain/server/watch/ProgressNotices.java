@@ -21,7 +21,7 @@ final class ProgressNotices {
   private final long intervalNanos;
 
   /// Streams with a pending progress request. Repeated requests get one response.
-  private final Set<OpenStream> asked = new LinkedHashSet<>();
+  private final Set<OpenStream> requested = new LinkedHashSet<>();
 
   /// Streams ordered by when their periodic notification is due. Deadlines are compared by
   /// difference, because they are `nanoTime` values. A stream's deadline must not change while it
@@ -38,32 +38,33 @@ final class ProgressNotices {
     this.intervalNanos = intervalNanos;
   }
 
-  void watcherAdded(Watcher watcher) {
+  void onWatcherAdded(Watcher watcher) {
     if (watcher.spec().progressNotify() && !watcher.stream().hasProgressScheduled()) {
       schedule(watcher.stream());
     }
   }
 
-  void ask(OpenStream stream) {
-    asked.add(stream);
+  void request(OpenStream stream) {
+    requested.add(stream);
   }
 
   void forget(OpenStream stream) {
-    asked.remove(stream);
+    requested.remove(stream);
     scheduled.remove(stream);
   }
 
   /// Responds to the progress requests of streams that are synced and ready.
   ///
   /// @param current the revision up to which synced watchers have been served
-  void answerAsked(long current) {
-    Iterator<OpenStream> streams = asked.iterator();
+  void sendRequested(long current) {
+    Iterator<OpenStream> streams = requested.iterator();
     while (streams.hasNext()) {
       OpenStream stream = streams.next();
       if (stream.watchers().isEmpty()) {
         streams.remove(); // As in etcd, a stream without watchers gets no response.
       } else if (stream.isReady()
-          && stream.watchers().values().stream().allMatch(watcher -> isAt(watcher, current))) {
+          && stream.watchers().values().stream()
+              .allMatch(watcher -> isSyncedAt(watcher, current))) {
         stream.send(new WatchOutlet.Notice.Progress(ALL_WATCHERS, current));
         streams.remove();
       }
@@ -85,8 +86,8 @@ final class ProgressNotices {
       List<Watcher> wanting =
           stream.watchers().values().stream().filter(one -> one.spec().progressNotify()).toList();
       for (Watcher watcher : wanting) {
-        boolean idle = !watcher.wasBusy();
-        if (idle && isAt(watcher, current) && stream.isReady()) {
+        boolean idle = !watcher.getAndClearBusy();
+        if (idle && isSyncedAt(watcher, current) && stream.isReady()) {
           stream.send(new WatchOutlet.Notice.Progress(watcher.id(), current));
         }
       }
@@ -100,9 +101,9 @@ final class ProgressNotices {
   /// its client would resume too early.
   static void sendLast(OpenStream stream, long current) {
     for (Watcher watcher : stream.watchers().values()) {
-      long sent = watcher.place().next() - 1;
+      long sent = watcher.state().next() - 1;
       long through =
-          watcher.place() instanceof WatcherState.Synced ? Math.max(sent, current) : sent;
+          watcher.state() instanceof WatcherState.Synced ? Math.max(sent, current) : sent;
       if (through >= watcher.spec().startRevision()) {
         stream.send(new WatchOutlet.Notice.Progress(watcher.id(), through));
       }
@@ -118,8 +119,8 @@ final class ProgressNotices {
 
   /// Whether the watcher has been sent everything up to `current`. As in etcd, a watcher gets no
   /// progress notification below its start revision.
-  private static boolean isAt(Watcher watcher, long current) {
-    return watcher.place() instanceof WatcherState.Synced(long next)
+  private static boolean isSyncedAt(Watcher watcher, long current) {
+    return watcher.state() instanceof WatcherState.Synced(long next)
         && next <= current + 1
         && watcher.spec().startRevision() <= current;
   }

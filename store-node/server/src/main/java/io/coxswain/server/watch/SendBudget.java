@@ -23,7 +23,7 @@ final class SendBudget {
   static final long UNREAD_NANOS_MAX = 10_000_000_000L;
 
   /// How often the lane checks for freed memory while streams are waiting.
-  private static final long LOOK_NANOS = 10_000_000;
+  private static final long CHECK_INTERVAL_NANOS = 10_000_000;
 
   /// A holder with this many unread bytes has a backlog.
   private static final long BACKLOG_BYTES = 256 << 10;
@@ -41,11 +41,11 @@ final class SendBudget {
   private final FairQueue<OpenStream> waiting = new FairQueue<>();
 
   /// Unread bytes by holder. Measured only while memory is short, and at most once per
-  /// [#LOOK_NANOS].
+  /// [#CHECK_INTERVAL_NANOS].
   private final Map<Holder, Long> unread = new HashMap<>();
 
   private long measuredNanos;
-  private long nextLookNanos;
+  private long nextCheckNanos;
 
   /// @param streams a live view of the open streams
   SendBudget(Ledger memory, Clock clock, Collection<OpenStream> streams) {
@@ -55,31 +55,31 @@ final class SendBudget {
   }
 
   /// Whether a stream may be sent events. If not, it is queued for [#admit()].
-  boolean allowsEvents(OpenStream stream) {
-    return allows(stream, EVENTS_WITH_BACKLOG, EVENTS);
+  boolean tryAdmitEvents(OpenStream stream) {
+    return admitOrQueue(stream, EVENTS_WITH_BACKLOG, EVENTS);
   }
 
-  /// Like [#allowsEvents], for responses to the client's commands.
-  boolean allowsAnswers(OpenStream stream) {
-    return allows(stream, RESPONSES_WITH_BACKLOG, RESPONSES);
+  /// Like [#tryAdmitEvents], for responses to the client's commands.
+  boolean tryAdmitResponses(OpenStream stream) {
+    return admitOrQueue(stream, RESPONSES_WITH_BACKLOG, RESPONSES);
   }
 
   /// Dequeues the waiting streams for which there is memory, round-robin by holder.
   List<OpenStream> admit() {
     List<OpenStream> admitted = new ArrayList<>();
-    long room = roomBelow(EVENTS_WITH_BACKLOG);
-    for (OpenStream next = waiting.peek(); room > 0 && next != null; next = waiting.peek()) {
+    long freeBytes = freeBytesBelow(EVENTS_WITH_BACKLOG);
+    for (OpenStream next = waiting.peek(); freeBytes > 0 && next != null; next = waiting.peek()) {
       admitted.add(next);
-      waiting.served(next.holder(), next);
-      room -= CatchUp.PIECE_BYTES_MAX;
+      waiting.markServed(next.holder(), next);
+      freeBytes -= CatchUp.BATCH_BYTES_MAX;
     }
-    if (admitted.isEmpty() && !waiting.isEmpty() && roomBelow(EVENTS) > 0) {
-      waiting.lines().stream()
+    if (admitted.isEmpty() && !waiting.isEmpty() && freeBytesBelow(EVENTS) > 0) {
+      waiting.holderQueues().stream()
           .map(SequencedSet::getFirst)
           .filter(stream -> !hasBacklog(stream.holder()))
           .findFirst()
           .ifPresent(admitted::add);
-      admitted.forEach(stream -> waiting.served(stream.holder(), stream));
+      admitted.forEach(stream -> waiting.markServed(stream.holder(), stream));
     }
     return admitted;
   }
@@ -90,30 +90,30 @@ final class SendBudget {
 
   /// Returns when the next check is due, or `Long.MAX_VALUE` if no stream is waiting.
   long nextDueNanos() {
-    return waiting.isEmpty() ? Long.MAX_VALUE : nextLookNanos;
+    return waiting.isEmpty() ? Long.MAX_VALUE : nextCheckNanos;
   }
 
   /// Aborts the streams of stalled clients while other streams wait for memory.
-  void look() {
+  void abortStalledStreams() {
     long now = clock.nanoTime();
-    if (waiting.isEmpty() || now - nextLookNanos < 0) {
+    if (waiting.isEmpty() || now - nextCheckNanos < 0) {
       return;
     }
-    nextLookNanos = now + LOOK_NANOS;
-    if (roomBelow(EVENTS_WITH_BACKLOG) <= 0) {
+    nextCheckNanos = now + CHECK_INTERVAL_NANOS;
+    if (freeBytesBelow(EVENTS_WITH_BACKLOG) <= 0) {
       streams.stream()
           .filter(stream -> stream.unreadNanos() > UNREAD_NANOS_MAX)
-          .forEach(OpenStream::cutOff);
+          .forEach(OpenStream::abort);
     }
   }
 
-  private long roomBelow(int percent) {
-    return memory.bytesMax(Share.WATCHES) * percent / 100 - memory.taken(Share.WATCHES);
+  private long freeBytesBelow(int percent) {
+    return memory.bytesMax(Share.WATCHES) * percent / 100 - memory.used(Share.WATCHES);
   }
 
   private boolean hasBacklog(Holder holder) {
     long now = clock.nanoTime();
-    if (unread.isEmpty() || now - measuredNanos >= LOOK_NANOS) {
+    if (unread.isEmpty() || now - measuredNanos >= CHECK_INTERVAL_NANOS) {
       measuredNanos = now;
       unread.clear();
       streams.forEach(stream -> unread.merge(stream.holder(), stream.unreadBytes(), Long::sum));
@@ -121,13 +121,13 @@ final class SendBudget {
     return unread.getOrDefault(holder, 0L) >= BACKLOG_BYTES;
   }
 
-  private boolean allows(OpenStream stream, int percentWithBacklog, int percent) {
-    if (roomBelow(percentWithBacklog) > 0
-        || (roomBelow(percent) > 0 && !hasBacklog(stream.holder()))) {
+  private boolean admitOrQueue(OpenStream stream, int percentWithBacklog, int percent) {
+    if (freeBytesBelow(percentWithBacklog) > 0
+        || (freeBytesBelow(percent) > 0 && !hasBacklog(stream.holder()))) {
       return true;
     }
     if (waiting.isEmpty()) {
-      nextLookNanos = clock.nanoTime() + LOOK_NANOS;
+      nextCheckNanos = clock.nanoTime() + CHECK_INTERVAL_NANOS;
     }
     waiting.add(stream.holder(), stream);
     return false;

@@ -65,12 +65,12 @@ final class SharedRevision {
 
   /// Watch lane only.
   Event eventAt(int position, boolean previous) {
-    @Nullable Event[] made = previous ? withPrevious : plain;
-    Event event = made[position];
+    @Nullable Event[] cache = previous ? withPrevious : plain;
+    Event event = cache[position];
     if (event == null) {
       event = eventOf(changes.get(position), previous && previousBytes < PREVIOUS_BYTES_MAX);
       previousBytes += event.getPrevKv().getSerializedSize();
-      made[position] = event;
+      cache[position] = event;
     }
     return event;
   }
@@ -80,7 +80,7 @@ final class SharedRevision {
     try {
       return change.toEvent(previous);
     } catch (UncheckedIOException failure) {
-      if (StateStore.Damaged.in(failure).isEmpty()) {
+      if (StateStore.Damaged.findIn(failure).isEmpty()) {
         throw failure;
       }
       return change.toEvent(false);
@@ -94,7 +94,7 @@ final class SharedRevision {
 
   /// Drops the cached previous values, because [#bytes()] does not count them. They are read again
   /// if needed. Watch lane only.
-  void forgetPrevious() {
+  void dropPreviousValues() {
     if (previousBytes > 0) {
       Arrays.fill(withPrevious, null);
       previousBytes = 0;

@@ -6,9 +6,9 @@ import java.util.List;
 public interface WatchFeed {
 
   /// Publishes new revisions. They must be in order, without gaps, and already visible to readers.
-  void applied(List<AppliedRevision> revisions);
+  void onApplied(List<AppliedRevision> revisions);
 
   /// Reports that the store has jumped to `revision`, because a snapshot was installed or a
   /// revision was too large to publish. Watchers catch up from the store's history.
-  void restarted(long revision);
+  void restartAt(long revision);
 }

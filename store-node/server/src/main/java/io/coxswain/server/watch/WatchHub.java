@@ -17,6 +17,6 @@ public interface WatchHub {
   interface Visitor {
     /// @param client the address from [WatchOutlet#client()]
     /// @param behind whether the watcher is catching up or waiting for its client to read
-    void sees(String client, ByteString key, boolean behind);
+    void visitWatcher(String client, ByteString key, boolean behind);
   }
 }

@@ -64,7 +64,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private static final int STREAMS_PER_TURN = 256;
 
   /// The most commands processed from one stream in one turn.
-  private static final int ASKS_PER_STREAM = 64;
+  private static final int COMMANDS_PER_STREAM = 64;
 
   /// Bytes of new revisions served in one turn.
   private static final long LIVE_BYTES_PER_TURN = 1 << 20;
@@ -76,21 +76,21 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   /// The estimated CPU time of a live response, most of which is spent on the client's event loop.
   private static final long RESPONSE_NANOS = 10_000;
 
-  private final Mailbox<Wake> own;
+  private final Mailbox<Wake> mailbox;
   private final Pacing pacing;
   private final Clock clock;
   private final RevisionRing ring;
   private final KvReads reads;
   private final Ledger memory;
   private final FairPool commands;
-  private final WatcherTable roster;
+  private final WatcherTable table;
   private final SendBudget budget;
   private final Delivery delivery;
   private final CatchUp catchUp;
   private final ProgressNotices progress;
   private final Set<OpenStream> streams = new LinkedHashSet<>();
   private final AtomicBoolean woken = new AtomicBoolean();
-  private final ConcurrentLinkedQueue<OpenStream> calling = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<OpenStream> scheduledStreams = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<Runnable> visits = new ConcurrentLinkedQueue<>();
   private final AtomicLong numbers = new AtomicLong();
   private volatile Counts counts = new Counts(0, 0, 0);
@@ -103,7 +103,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   /// @param memory bounds the responses that clients have not read
   public WatchLane(
-      Mailbox<Wake> own,
+      Mailbox<Wake> mailbox,
       Settings settings,
       KvReads reads,
       PastChanges past,
@@ -112,32 +112,32 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       Pacing pacing) {
     this.pacing = pacing;
     this.clock = clock;
-    this.own = own;
+    this.mailbox = mailbox;
     this.reads = reads;
     this.current = reads.currentRevision();
     this.ring = new RevisionRing(settings.ringBytesMax(), current);
     this.memory = memory;
     this.commands = new FairPool(() -> memory.bytesMax(Share.REQUESTS) / 3);
-    this.roster = new WatcherTable(memory, pacing);
+    this.table = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
-    this.delivery = new Delivery(roster, budget, settings.fragmentBytesMax());
+    this.delivery = new Delivery(table, budget, settings.fragmentBytesMax());
     // Large enough that a write that contains all its values never counts as a large revision.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
     LargeRevisions large =
-        new LargeRevisions(roster, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
-    this.catchUp = new CatchUp(roster, delivery, ring, reads, past, large, pacing);
+        new LargeRevisions(table, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
+    this.catchUp = new CatchUp(table, delivery, ring, reads, past, large, pacing);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
   }
 
   @Override
   public WatchStream open(WatchOutlet outlet) {
-    return new OpenStream(numbers.incrementAndGet(), outlet, this::call, memory, commands);
+    return new OpenStream(numbers.incrementAndGet(), outlet, this::schedule, memory, commands);
   }
 
   @Override
   public CompletableFuture<Void> visit(Visitor visitor) {
     return CompletableFuture.runAsync(
-        () -> streams.forEach(stream -> stream.showWatchers(visitor)),
+        () -> streams.forEach(stream -> stream.visitWatchers(visitor)),
         visit -> {
           visits.add(visit);
           wake();
@@ -145,7 +145,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   }
 
   @Override
-  public void applied(List<AppliedRevision> revisions) {
+  public void onApplied(List<AppliedRevision> revisions) {
     revisions.forEach(ring::append);
     if (counts.streams() > 0) {
       // Without streams no wakeup is needed: the first stream wakes the lane, which checks the ring
@@ -155,13 +155,13 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   }
 
   @Override
-  public void restarted(long revision) {
+  public void restartAt(long revision) {
     ring.restart(revision);
     wake();
   }
 
   /// Returns the memory used by the ring of recent revisions. Thread-safe.
-  public long recentBytes() {
+  public long ringBytes() {
     return ring.bytes();
   }
 
@@ -179,16 +179,16 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   public void on(Wake event) {
     woken.set(false);
     boolean more = serveLive();
-    more |= attendStreams();
+    more |= processStreams();
     more |= catchUp.step(current);
-    progress.answerAsked(current);
+    progress.sendRequested(current);
     budget.admit().forEach(OpenStream::onReady);
     for (Runnable visit = visits.poll(); visit != null; visit = visits.poll()) {
       visit.run();
     }
-    counts = new Counts(streams.size(), roster.watchers(), roster.synced().size());
+    counts = new Counts(streams.size(), table.watcherCount(), table.synced().size());
     retryNanos =
-        more || roster.nobodyCatchesUp() ? Long.MAX_VALUE : clock.nanoTime() + Pacing.RETRY_NANOS;
+        more || table.hasNoBacklog() ? Long.MAX_VALUE : clock.nanoTime() + Pacing.RETRY_NANOS;
     if (more || current < ring.last()) {
       wake();
     }
@@ -210,17 +210,17 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       wake();
     }
     progress.sendDue(current);
-    budget.look();
+    budget.abortStalledStreams();
     budget.admit().forEach(OpenStream::onReady);
   }
 
-  private void call(OpenStream stream) {
-    calling.add(stream);
+  private void schedule(OpenStream stream) {
+    scheduledStreams.add(stream);
     wake();
   }
 
   private void wake() {
-    if (woken.compareAndSet(false, true) && !own.offer(Wake.WAKE)) {
+    if (woken.compareAndSet(false, true) && !mailbox.offer(Wake.WAKE)) {
       // The lane is stopping or its mailbox is full of wakeups, so this one is not needed.
       woken.set(false);
     }
@@ -228,7 +228,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   private boolean serveLive() {
     if (current + 1 < ring.first()) {
-      roster.fallBehind(streams, current + 1);
+      table.markAllCatchingUp(streams, current + 1);
       current = ring.last();
       return false;
     }
@@ -244,47 +244,47 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     List<Watcher> interested = new ArrayList<>();
     for (int i = 0; i < revision.size(); i++) {
       int position = i;
-      roster
+      table
           .synced()
           .forEachInterestedIn(
               revision.keyAt(i),
               watcher -> {
-                if (watcher.find(revision, position)) {
+                if (watcher.collect(revision, position)) {
                   interested.add(watcher);
                 }
               });
     }
-    boolean shared = roster.isShared();
+    boolean shared = table.isShared();
     for (Watcher watcher : interested) {
       Holder holder = watcher.stream().holder();
       if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
           || pacing.mustWait(holder, Work.WATCH)) {
-        watcher.dropFound();
-        roster.move(watcher, new WatcherState.CatchingUp(revision.revision()));
+        watcher.dropPending();
+        table.move(watcher, new WatcherState.CatchingUp(revision.revision()));
       } else {
         delivery.flush(watcher, revision.revision());
         pacing.charge(holder, Work.WATCH, RESPONSE_NANOS);
       }
     }
-    revision.forgetPrevious();
+    revision.dropPreviousValues();
   }
 
-  private boolean attendStreams() {
+  private boolean processStreams() {
     for (int i = 0; i < STREAMS_PER_TURN; i++) {
-      OpenStream stream = calling.poll();
+      OpenStream stream = scheduledStreams.poll();
       if (stream == null) {
         return false;
       }
-      stream.answerCall();
-      attend(stream);
+      stream.clearScheduled();
+      processStream(stream);
     }
-    return !calling.isEmpty();
+    return !scheduledStreams.isEmpty();
   }
 
-  private void attend(OpenStream stream) {
+  private void processStream(OpenStream stream) {
     if (stream.isClosed()) {
-      List.copyOf(stream.watchers().values()).forEach(roster::remove);
-      while (stream.nextAsk().isPresent()) {
+      List.copyOf(stream.watchers().values()).forEach(table::remove);
+      while (stream.pollCommand().isPresent()) {
         // Discard the pending commands, which releases their memory.
       }
       progress.forget(stream);
@@ -294,32 +294,32 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
     streams.add(stream);
     if (stream.isOutletReady()) {
-      roster.unblock(stream);
+      table.unblock(stream);
     }
-    for (int i = 0; i < ASKS_PER_STREAM; i++) {
-      if (!stream.isReady() || !budget.allowsAnswers(stream)) {
+    for (int i = 0; i < COMMANDS_PER_STREAM; i++) {
+      if (!stream.isReady() || !budget.tryAdmitResponses(stream)) {
         return; // The commands wait until the client reads or memory is free.
       }
-      Optional<WatchCommand> ask = stream.nextAsk();
-      if (ask.isEmpty()) {
+      Optional<WatchCommand> command = stream.pollCommand();
+      if (command.isEmpty()) {
         return;
       }
-      answer(stream, ask.get());
+      execute(stream, command.get());
     }
     stream.onReady(); // More commands may be pending, so schedule the stream again.
   }
 
-  private void answer(OpenStream stream, WatchCommand ask) {
-    switch (ask) {
+  private void execute(OpenStream stream, WatchCommand command) {
+    switch (command) {
       case WatchCommand.Create(long watchId, WatchStream.WatchSpec spec) ->
           create(stream, watchId, spec);
       case WatchCommand.Cancel(long watchId) -> cancel(stream, watchId, "");
-      case WatchCommand.Progress _ -> progress.ask(stream);
+      case WatchCommand.Progress _ -> progress.request(stream);
       case WatchCommand.Finish(boolean onlyIfSynced, var closed) -> {
         if (!onlyIfSynced || stream.isSynced()) {
           ProgressNotices.sendLast(stream, current);
           stream.close();
-          attend(stream); // No event may follow in this turn.
+          processStream(stream); // No event may follow in this turn.
         }
         closed.complete(stream.isClosed());
       }
@@ -333,23 +333,23 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     } else if (wantedId != 0 && stream.watchers().containsKey(wantedId)) {
       refuse(stream, now, "mvcc: duplicate watch ID provided on the WatchStream");
     } else {
-      begin(stream, wantedId, spec, now);
+      addWatcher(stream, wantedId, spec, now);
     }
   }
 
-  private void begin(OpenStream stream, long wantedId, WatchStream.WatchSpec spec, long now) {
+  private void addWatcher(OpenStream stream, long wantedId, WatchStream.WatchSpec spec, long now) {
     long id = wantedId == 0 ? stream.chooseId() : wantedId;
     long next = spec.startRevision() > 0 ? spec.startRevision() : now + 1;
-    WatcherState place =
+    WatcherState state =
         next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next);
-    Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, place);
+    Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state);
     Optional<String> rejection =
-        roster.tryAdd(watcher, () -> cancel(stream, id, WireError.TOO_MANY_REQUESTS.text()));
+        table.tryAdd(watcher, () -> cancel(stream, id, WireError.TOO_MANY_REQUESTS.text()));
     if (rejection.isPresent()) {
       refuse(stream, now, rejection.get());
       return;
     }
-    progress.watcherAdded(watcher);
+    progress.onWatcherAdded(watcher);
     stream.send(new WatchOutlet.Notice.Created(id, now));
     if (next < reads.compactedRevision()) {
       catchUp.cancelCompacted(watcher, reads.compactedRevision());
@@ -365,7 +365,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private void cancel(OpenStream stream, long watchId, String reason) {
     Watcher watcher = stream.watchers().get(watchId);
     if (watcher != null) {
-      roster.remove(watcher);
+      table.remove(watcher);
       stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.last(), 0, reason));
     }
   }

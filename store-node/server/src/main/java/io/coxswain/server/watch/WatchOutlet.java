@@ -34,7 +34,7 @@ public interface WatchOutlet {
   }
 
   /// Resets the stream and drops its unread data. May be called from any thread.
-  void cutOff();
+  void abort();
 
   /// Returns the client's address for display, or the empty string if it has none.
   default String client() {

@@ -16,12 +16,12 @@ final class Watcher {
   private final OpenStream stream;
   private final WatchStream.WatchSpec spec;
   private final KeyRange interval;
-  private WatcherState place;
+  private WatcherState state;
 
   /// The events collected in this step and not yet sent. Empty between steps.
-  private List<Event> found = new ArrayList<>();
+  private List<Event> pending = new ArrayList<>();
 
-  private long foundFirst;
+  private long firstPendingRevision;
 
   /// The watcher's unsent part of a large revision, or null.
   private LargeRevisions.@Nullable Part unsent;
@@ -30,13 +30,13 @@ final class Watcher {
   private boolean busy;
 
   /// @param number unique in the hub, never reused
-  Watcher(long id, long number, OpenStream stream, WatchStream.WatchSpec spec, WatcherState place) {
+  Watcher(long id, long number, OpenStream stream, WatchStream.WatchSpec spec, WatcherState state) {
     this.id = id;
     this.number = number;
     this.stream = stream;
     this.spec = spec;
     this.interval = KeyRange.of(spec.key(), spec.rangeEnd());
-    this.place = place;
+    this.state = state;
   }
 
   long id() {
@@ -64,16 +64,16 @@ final class Watcher {
     return interval;
   }
 
-  WatcherState place() {
-    return place;
+  WatcherState state() {
+    return state;
   }
 
-  void moveTo(WatcherState newPlace) {
-    place = newPlace;
+  void setState(WatcherState newState) {
+    state = newState;
   }
 
   /// Whether the watcher's filters accept a delete event or, if `delete` is false, a put event.
-  boolean wants(boolean delete) {
+  boolean passesFilters(boolean delete) {
     return delete ? !spec.noDelete() : !spec.noPut();
   }
 
@@ -93,41 +93,41 @@ final class Watcher {
   /// Adds an event to the pending events, unless it is filtered out or was already sent.
   ///
   /// @return whether it became the first pending event
-  boolean find(SharedRevision revision, int position) {
-    boolean wanted = wants(revision.isDeleteAt(position));
-    if (!wanted || revision.revision() < place.next()) {
+  boolean collect(SharedRevision revision, int position) {
+    boolean wanted = passesFilters(revision.isDeleteAt(position));
+    if (!wanted || revision.revision() < state.next()) {
       return false;
     }
-    boolean first = found.isEmpty();
+    boolean first = pending.isEmpty();
     if (first) {
-      foundFirst = revision.revision();
+      firstPendingRevision = revision.revision();
     }
-    found.add(revision.eventAt(position, spec.prevKv()));
+    pending.add(revision.eventAt(position, spec.prevKv()));
     return first;
   }
 
-  boolean hasFound() {
-    return !found.isEmpty();
+  boolean hasPending() {
+    return !pending.isEmpty();
   }
 
-  long foundFirst() {
-    return foundFirst;
+  long firstPendingRevision() {
+    return firstPendingRevision;
   }
 
   /// Returns and clears the pending events, and marks the watcher as busy.
-  List<Event> takeFound() {
-    List<Event> taken = found;
-    found = new ArrayList<>();
+  List<Event> takePending() {
+    List<Event> taken = pending;
+    pending = new ArrayList<>();
     busy = true;
     return taken;
   }
 
-  void dropFound() {
-    found = new ArrayList<>();
+  void dropPending() {
+    pending = new ArrayList<>();
   }
 
   /// Returns whether events were sent since the last call.
-  boolean wasBusy() {
+  boolean getAndClearBusy() {
     boolean was = busy;
     busy = false;
     return was;

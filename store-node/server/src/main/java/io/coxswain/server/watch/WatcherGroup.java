@@ -46,7 +46,7 @@ final class WatcherGroup {
     if (exact != null) {
       exact.forEach(action);
     }
-    ranges.forEachHolding(key, action);
+    ranges.forEachContaining(key, action);
   }
 
   int size() {

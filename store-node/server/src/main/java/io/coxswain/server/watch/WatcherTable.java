@@ -54,7 +54,7 @@ final class WatcherTable {
   }
 
   /// Whether no watcher is catching up. Blocked watchers do not count.
-  boolean nobodyCatchesUp() {
+  boolean hasNoBacklog() {
     return catchingUp.isEmpty();
   }
 
@@ -76,7 +76,7 @@ final class WatcherTable {
 
   /// Without authentication, all watchers share one backlog, so that one pass over the history
   /// serves many connections.
-  private static Holder backlogOf(Watcher watcher) {
+  private static Holder backlogKeyOf(Watcher watcher) {
     Holder holder = watcher.stream().holder();
     return holder.isUser() ? holder : Holder.ANONYMOUS;
   }
@@ -86,7 +86,7 @@ final class WatcherTable {
     return users.elementSet().size() > 1;
   }
 
-  int watchers() {
+  int watcherCount() {
     return reservations.size();
   }
 
@@ -108,9 +108,9 @@ final class WatcherTable {
     if (watcher.stream().holder().isUser()) {
       users.add(watcher.stream().holder());
     }
-    memory.take(Share.WATCHES, watcher.bytes());
+    memory.reserve(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().put(watcher.id(), watcher);
-    settle(watcher);
+    addToIndex(watcher);
     return Optional.empty();
   }
 
@@ -118,16 +118,16 @@ final class WatcherTable {
     Objects.requireNonNull(reservations.remove(watcher)).release();
     watcher.stream().account().closeWatcher();
     users.remove(watcher.stream().holder());
-    memory.giveBack(Share.WATCHES, watcher.bytes());
+    memory.release(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().remove(watcher.id());
     watcher.stream().release(watcher);
-    unsettle(watcher);
+    removeFromIndex(watcher);
   }
 
-  void move(Watcher watcher, WatcherState place) {
-    unsettle(watcher);
-    watcher.moveTo(place);
-    settle(watcher);
+  void move(Watcher watcher, WatcherState state) {
+    removeFromIndex(watcher);
+    watcher.setState(state);
+    addToIndex(watcher);
   }
 
   /// Moves a watcher that has been sent everything below `next`.
@@ -142,37 +142,37 @@ final class WatcherTable {
   /// Lets the stream's blocked watchers catch up, because its outlet is ready again.
   void unblock(OpenStream stream) {
     for (Watcher watcher : stream.takeBlocked()) {
-      watcher.moveTo(new WatcherState.CatchingUp(watcher.place().next()));
-      settle(watcher);
+      watcher.setState(new WatcherState.CatchingUp(watcher.state().next()));
+      addToIndex(watcher);
     }
   }
 
   /// Makes all synced watchers catch up from `next`, because the ring does not hold that revision.
-  void fallBehind(Collection<OpenStream> streams, long next) {
+  void markAllCatchingUp(Collection<OpenStream> streams, long next) {
     for (OpenStream stream : streams) {
       for (Watcher watcher : stream.watchers().values()) {
-        if (watcher.place() instanceof WatcherState.Synced(long from)) {
+        if (watcher.state() instanceof WatcherState.Synced(long from)) {
           move(watcher, new WatcherState.CatchingUp(Math.max(from, next)));
         }
       }
     }
   }
 
-  private void settle(Watcher watcher) {
-    switch (watcher.place()) {
+  private void addToIndex(Watcher watcher) {
+    switch (watcher.state()) {
       case WatcherState.Synced _ -> synced.add(watcher);
       case WatcherState.CatchingUp(long next) ->
-          catchingUp.computeIfAbsent(backlogOf(watcher), _ -> new Backlog()).add(next, watcher);
+          catchingUp.computeIfAbsent(backlogKeyOf(watcher), _ -> new Backlog()).add(next, watcher);
       case WatcherState.Blocked _ -> watcher.stream().blocked().add(watcher);
     }
   }
 
-  private void unsettle(Watcher watcher) {
-    switch (watcher.place()) {
+  private void removeFromIndex(Watcher watcher) {
+    switch (watcher.state()) {
       case WatcherState.Synced _ -> synced.remove(watcher);
       case WatcherState.CatchingUp(long next) ->
           catchingUp.computeIfPresent(
-              backlogOf(watcher),
+              backlogKeyOf(watcher),
               (_, backlog) -> {
                 backlog.remove(next, watcher);
                 return backlog.isEmpty() ? null : backlog;

@@ -55,7 +55,7 @@ public interface StateStore extends AutoCloseable {
     }
 
     /// Finds a `Damaged` exception in the cause chain of a failure.
-    public static Optional<Damaged> in(Throwable failure) {
+    public static Optional<Damaged> findIn(Throwable failure) {
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
         if (cause instanceof Damaged damaged) {
           return Optional.of(damaged);

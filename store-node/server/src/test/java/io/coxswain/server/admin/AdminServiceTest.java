@@ -367,7 +367,7 @@ class AdminServiceTest {
     }
 
     @Override
-    public Optional<String> objection(Timing next) {
+    public Optional<String> rejectionReason(Timing next) {
       return objection;
     }
   }

@@ -269,7 +269,7 @@ public final class FakeMember
   }
 
   @Override
-  public long visitNanos(RangeQuery query, long nanosMax) {
+  public long estimateVisitNanos(RangeQuery query, long nanosMax) {
     return nanosPerKey * keys.inRange(query).size();
   }
 

@@ -133,7 +133,7 @@ class KvServiceTest {
 
   @Test
   void keysThatFillTheirShareOfMemoryRaiseTheAlarmToo() {
-    server.member.memory.take(Share.KEY_INDEX, server.member.memory.bytesMax(Share.KEY_INDEX));
+    server.member.memory.reserve(Share.KEY_INDEX, server.member.memory.bytesMax(Share.KEY_INDEX));
     Caught<PutRequest, PutResponse> answer = Caught.all();
     kv.put(put("k", "v"), answer);
     assertThat(WireError.of(answer.failure())).contains(WireError.NO_SPACE);
@@ -288,7 +288,7 @@ class KvServiceTest {
     Caught<RangeRequest, RangeStreamResponse> answer = Caught.byHand();
     kv.rangeStream(everything().build(), answer);
     answer.request(1);
-    assertThat(server.member.memory.taken(Share.ANSWERS))
+    assertThat(server.member.memory.used(Share.ANSWERS))
         .as("what the client has not taken yet")
         .isPositive();
     answer.request(1_000);
@@ -301,7 +301,7 @@ class KvServiceTest {
                 .isLessThan(1_300_000));
     assertThat(chunksOf(answer).stream().mapToInt(RangeResponse::getKvsCount).sum())
         .isEqualTo(5_010);
-    assertThat(server.member.memory.taken(Share.ANSWERS)).isZero();
+    assertThat(server.member.memory.used(Share.ANSWERS)).isZero();
     assertThat(server.member.memory.peak(Share.ANSWERS)).isLessThan(1_300_000);
   }
 

@@ -80,7 +80,7 @@ class TenantQuotaTest {
     set(tenant("small", "b/").setLimits(limits().setBytes(1L << 40)));
     assertThat(put("a/early").messages).hasSize(1);
 
-    member.memory.hold(Share.KEY_INDEX, member.memory.bytesMax(Share.KEY_INDEX) - 1000);
+    member.memory.setUsed(Share.KEY_INDEX, member.memory.bytesMax(Share.KEY_INDEX) - 1000);
 
     assertFull(put("a/new"));
     assertThat(put(longKey).messages).hasSize(1);

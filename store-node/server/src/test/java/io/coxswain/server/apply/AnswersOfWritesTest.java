@@ -86,7 +86,7 @@ class AnswersOfWritesTest {
         Outcome outcome = follower.apply(request.getValue());
 
         assertThat(outcome).isInstanceOf(Outcome.Answered.class);
-        assertThat(((Outcome.Answered) outcome).answer().response().getSerializedSize())
+        assertThat(((Outcome.Answered) outcome).result().response().getSerializedSize())
             .isLessThan(VALUE_BYTES);
         assertThat(follower.contents()).isEqualTo(waiting.contents());
         assertThat(follower.watched()).isEqualTo(waiting.watched());

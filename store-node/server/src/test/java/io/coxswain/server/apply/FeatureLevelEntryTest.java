@@ -21,14 +21,14 @@ class FeatureLevelEntryTest {
   void theLevelNeverFallsAndTheFirstIncarnationStays() throws IOException {
     try (StateWorld world = new StateWorld(directory)) {
       raise(world, 1, 5);
-      assertThat(world.state().standing().features()).isEqualTo(ClusterLevel.INITIAL);
+      assertThat(world.state().appliedMetadata().features()).isEqualTo(ClusterLevel.INITIAL);
 
       raise(world, 2, 7);
       raise(world, 2, 9);
       raise(world, 1, 11);
       world.restart();
 
-      assertThat(world.state().standing().features())
+      assertThat(world.state().appliedMetadata().features())
           .isEqualTo(new ClusterLevel(FeatureLevel.TWO, 7, List.of()));
     }
   }
@@ -46,7 +46,7 @@ class FeatureLevelEntryTest {
       }
       raise(world, 2, 7);
 
-      assertThat(world.state().standing().features().level()).isEqualTo(FeatureLevel.TWO);
+      assertThat(world.state().appliedMetadata().features().level()).isEqualTo(FeatureLevel.TWO);
     }
   }
 
@@ -54,13 +54,13 @@ class FeatureLevelEntryTest {
   void aLevelThatThisVersionLacksStopsTheMemberBeforeIt() throws IOException {
     try (StateWorld world = new StateWorld(directory)) {
       world.put("a", "1");
-      AppliedMetadata before = world.state().standing();
+      AppliedMetadata before = world.state().appliedMetadata();
 
       assertThatThrownBy(() -> raise(world, FeatureLevel.HIGHEST.number() + 1, 7))
           .hasMessageEndingWith("[FORMAT_TOO_NEW]");
 
       world.restart();
-      assertThat(world.state().standing()).isEqualTo(before);
+      assertThat(world.state().appliedMetadata()).isEqualTo(before);
     }
   }
 

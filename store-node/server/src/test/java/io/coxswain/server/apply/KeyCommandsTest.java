@@ -225,7 +225,7 @@ class KeyCommandsTest {
 
     assertThat(refusedCompaction(3)).isEqualTo(WireError.COMPACTED);
     assertThat(refusedCompaction(5)).isEqualTo(WireError.FUTURE_REV);
-    while (world.state().tidy()) {
+    while (world.state().runCompactionStep()) {
       assertThat(world.contents()).containsExactly("a=3");
     }
     assertThat(world.contents()).containsExactly("a=3");

@@ -113,7 +113,7 @@ class LargeDeletionIT {
           }
 
           @Override
-          public void takesLong(long proposer, long requestId) {
+          public void markLongRunning(long proposer, long requestId) {
             assertThat(proposer).isEqualTo(StateWorld.PROPOSER);
             patient.add(requestId);
           }

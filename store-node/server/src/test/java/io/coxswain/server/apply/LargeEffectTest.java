@@ -75,7 +75,7 @@ class LargeEffectTest {
       List<Outcome> outcomes =
           applyAll(world, entries(world, List.of(put(rewrite(0)), request().setTxn(txn).build())));
 
-      var response = (TxnResponse) ((Outcome.Answered) outcomes.getLast()).answer().response();
+      var response = (TxnResponse) ((Outcome.Answered) outcomes.getLast()).result().response();
       assertThat(response.getResponsesList().subList(KEYS, KEYS + 3))
           .extracting(read -> read.getResponseRange().getKvs(0).getModRevision())
           .containsExactly(2L, FILLED + 1, FILLED + 2);
@@ -250,7 +250,7 @@ class LargeEffectTest {
 
   /// Applies those that are not applied yet.
   private static List<Outcome> applyAll(StateWorld world, List<Entry> entries) {
-    long applied = world.state().standing().index();
+    long applied = world.state().appliedMetadata().index();
     return world.state().applyAll(entries.stream().filter(one -> one.index() > applied).toList());
   }
 
@@ -259,7 +259,8 @@ class LargeEffectTest {
     List<String> all = stored(world, Family.LEASE, Family.AUTH);
     all.add("hash " + world.kv().hash(0));
     all.add("bytes " + world.kv().logicalBytes());
-    all.add("attached " + world.leases().keysOf(OLD_LEASE).size() + " " + world.leases().bytes());
+    all.add(
+        "attached " + world.leases().keysOf(OLD_LEASE).size() + " " + world.leases().memoryBytes());
     return all;
   }
 

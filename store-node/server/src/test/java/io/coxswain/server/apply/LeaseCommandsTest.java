@@ -140,26 +140,26 @@ class LeaseCommandsTest {
 
   @Test
   void leasesAndTheirKeysAreCountedAsLongAsTheyAreHeld() throws IOException {
-    assertThat(world.leases().bytes()).isZero();
+    assertThat(world.leases().memoryBytes()).isZero();
     world.grant(5, 60);
     world.grant(6, 60);
-    long without = world.leases().bytes();
+    long without = world.leases().memoryBytes();
     String key = "k".repeat(1000);
     world.done(request -> request.setPut(putOf(key, "v").setLease(5)));
     world.done(request -> request.setPut(putOf(key, "again").setLease(5)));
-    long with = world.leases().bytes();
+    long with = world.leases().memoryBytes();
     assertThat(with - without).isBetween(1000L, 1200L);
     world.done(request -> request.setPut(putOf(key, "v").setLease(6)));
-    assertThat(world.leases().bytes()).isEqualTo(with);
+    assertThat(world.leases().memoryBytes()).isEqualTo(with);
     world.restart();
-    assertThat(world.leases().bytes()).isEqualTo(with);
+    assertThat(world.leases().memoryBytes()).isEqualTo(with);
 
     world.put(key, "no lease any more");
-    assertThat(world.leases().bytes()).isEqualTo(without);
+    assertThat(world.leases().memoryBytes()).isEqualTo(without);
     world.done(request -> request.setPut(putOf(key, "v").setLease(6)));
     world.done(request -> request.setLeaseRevoke(revokeOf(6)));
     world.done(request -> request.setLeaseRevoke(revokeOf(5)));
-    assertThat(world.leases().bytes()).isZero();
+    assertThat(world.leases().memoryBytes()).isZero();
   }
 
   private void retime(Timing timing) {

@@ -44,7 +44,7 @@ public final class LoggedState implements AutoCloseable {
   /// Both states must still be empty.
   public void follow(LoggedState primary) throws IOException {
     try (StateStore.View view = primary.world.store().view()) {
-      world.follow(ReplayStarts.of(view, primary.world.state().standing()));
+      world.follow(ReplayStarts.of(view, primary.world.state().appliedMetadata()));
     }
   }
 
@@ -59,12 +59,12 @@ public final class LoggedState implements AutoCloseable {
 
   /// @param stale whether the change expects an epoch that has passed
   public void retime(long electionMillis, boolean stale) {
-    long epoch = world.state().standing().timing().current().epoch() + (stale ? 2 : 1);
+    long epoch = world.state().appliedMetadata().timing().current().epoch() + (stale ? 2 : 1);
     var _ =
         append(
             new Payload.Retiming(
                 new Timing(epoch, 50_000_000, electionMillis * 1_000_000, 0),
-                RequestEncoder.origin(1, 0)));
+                RequestEncoder.encodeOrigin(1, 0)));
   }
 
   /// @throws IOException if an alarm rejects it
@@ -74,7 +74,7 @@ public final class LoggedState implements AutoCloseable {
             command(
                 InternalRaftRequest.newBuilder().setCoxswainStandby(StandbyChanges.admit(change))));
     if (outcome instanceof Outcome.Answered answered) {
-      return (StandbyStatus) answered.answer().response();
+      return (StandbyStatus) answered.result().response();
     }
     throw new IOException(outcome.toString());
   }
@@ -94,14 +94,17 @@ public final class LoggedState implements AutoCloseable {
   /// Loses the state that was not flushed, and applies the rest of the log again as one group.
   public void crash() throws IOException {
     world.crash();
-    var _ = world.state().applyAll(log.subList((int) world.state().standing().index(), log.size()));
+    var _ =
+        world
+            .state()
+            .applyAll(log.subList((int) world.state().appliedMetadata().index(), log.size()));
   }
 
   /// A quorum recovery that loses the entries since the last [#flush].
   public void recoverAs(long incarnation) throws IOException {
     world.crash();
-    log.subList((int) world.state().standing().index(), log.size()).clear();
-    var _ = append(LevelEntries.recovery(incarnation));
+    log.subList((int) world.state().appliedMetadata().index(), log.size()).clear();
+    var _ = append(LevelEntries.recoveryPayload(incarnation));
   }
 
   public void flush() throws IOException {
@@ -115,7 +118,7 @@ public final class LoggedState implements AutoCloseable {
   public StandbyStatus describe() throws IOException {
     try (StateStore.View view = world.store().view()) {
       return StandbyGate.status(
-          StandbyGate.load(view), revision(), world.state().standing().features());
+          StandbyGate.load(view), revision(), world.state().appliedMetadata().features());
     }
   }
 
@@ -129,7 +132,7 @@ public final class LoggedState implements AutoCloseable {
 
   public ReadLogResponse readLog(long fromIndex, int entriesMax) {
     return ReadLogResponse.newBuilder()
-        .setIncarnation(world.state().standing().features().incarnation())
+        .setIncarnation(world.state().appliedMetadata().features().incarnation())
         .setAppliedIndex(log.size())
         .setRevision(revision())
         .addAllEntries(

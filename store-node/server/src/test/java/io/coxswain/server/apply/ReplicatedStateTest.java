@@ -49,7 +49,7 @@ class ReplicatedStateTest {
 
   @Test
   void anEmptyStoreStandsAtZeroByTheConfiguredTiming() {
-    AppliedMetadata standing = world.state().standing();
+    AppliedMetadata standing = world.state().appliedMetadata();
     assertThat(standing.index()).isZero();
     assertThat(standing.term()).isZero();
     assertThat(standing.conf().voters()).isEmpty();
@@ -60,8 +60,8 @@ class ReplicatedStateTest {
   @Test
   void aLeadersFirstEntryMovesTheIndexOnly() {
     assertThat(applyOne(new Payload.Empty())).isEqualTo(new Outcome.Silent());
-    assertThat(world.state().standing().index()).isEqualTo(1);
-    assertThat(world.state().standing().term()).isEqualTo(StateWorld.TERM);
+    assertThat(world.state().appliedMetadata().index()).isEqualTo(1);
+    assertThat(world.state().appliedMetadata().term()).isEqualTo(StateWorld.TERM);
     assertThat(world.kv().currentRevision()).isEqualTo(1);
   }
 
@@ -85,10 +85,10 @@ class ReplicatedStateTest {
                 3,
                 new ConfigChangeContext(3, List.of(), false, "", true, 8, 100).encode())));
     applyOne(new Payload.Membership(new ConfChange(ConfChange.Kind.REMOVE, 1, Bytes.EMPTY)));
-    AppliedMetadata before = world.state().standing();
+    AppliedMetadata before = world.state().appliedMetadata();
     world.restart();
 
-    AppliedMetadata standing = world.state().standing();
+    AppliedMetadata standing = world.state().appliedMetadata();
     assertThat(standing).isEqualTo(before);
     assertThat(standing.conf()).isEqualTo(new ConfState(7, List.of(2L, 3L), List.of()));
     assertThat(standing.members().toSnapshot().byId(3).orElseThrow())
@@ -105,7 +105,8 @@ class ReplicatedStateTest {
     // Somebody else saw epoch 1 too: what is in force is answered, and nothing changes.
     assertThat(retime(new Timing(2, 1, 5, 0))).isEqualTo(2);
     world.restart();
-    assertThat(world.state().standing().timing()).isEqualTo(new TimingHistory(second, first));
+    assertThat(world.state().appliedMetadata().timing())
+        .isEqualTo(new TimingHistory(second, first));
   }
 
   @Test
@@ -140,7 +141,7 @@ class ReplicatedStateTest {
     world.put("a", "1");
     world.put("a", "2");
     world.restart();
-    assertThat(world.state().standing().index()).isEqualTo(2);
+    assertThat(world.state().appliedMetadata().index()).isEqualTo(2);
     for (int ahead : new int[] {-1, 0, 2}) {
       assertThatThrownBy(
               () -> world.state().apply(List.of(world.entry(ahead, new Payload.Empty()))))
@@ -209,7 +210,7 @@ class ReplicatedStateTest {
 
     world.restart();
     assertThat(world.contents()).containsExactly("a=1");
-    assertThat(world.state().standing().index()).isEqualTo(1);
+    assertThat(world.state().appliedMetadata().index()).isEqualTo(1);
   }
 
   private void assertFault(byte[] bytes, FaultCode code, String named) {
@@ -232,7 +233,7 @@ class ReplicatedStateTest {
     Outcome.Answered answered = (Outcome.Answered) outcome;
     assertThat(answered.requestId()).isEqualTo(5);
     assertThat(answered.proposer()).isEqualTo(6);
-    return ((SetTimingResponse) answered.answer().response()).getTiming().getEpoch();
+    return ((SetTimingResponse) answered.result().response()).getTiming().getEpoch();
   }
 
   private void publish(long memberId, String name) {

@@ -42,7 +42,7 @@ class SlowApplyWarningTest {
   }
 
   private static void applySlowly(ApplyMetrics counts) {
-    counts.applied(List.of(), List.of(), Duration.ofSeconds(1).toNanos());
+    counts.onApplied(List.of(), List.of(), Duration.ofSeconds(1).toNanos());
   }
 
   private List<ILoggingEvent> warnings() {

@@ -89,7 +89,7 @@ public final class StateWorld implements AutoCloseable {
   /// Puts the state into import mode, as a restore with `--importing` does.
   void beginImport() throws IOException {
     try (StateStore.Batch batch = store.newBatch()) {
-      ImportGate.close(batch, 0);
+      ImportGate.markFollowing(batch, 0);
       store.write(batch);
     }
     restart();
@@ -98,7 +98,7 @@ public final class StateWorld implements AutoCloseable {
   /// Makes it a standby, as a restore with `--standby` does.
   void follow(ReplayStart start) throws IOException {
     try (StateStore.Batch batch = store.newBatch()) {
-      StandbyGate.follow(batch, start);
+      StandbyGate.markStandby(batch, start);
       store.write(batch);
     }
     restart();
@@ -142,7 +142,7 @@ public final class StateWorld implements AutoCloseable {
   }
 
   Entry entry(int ahead, Payload payload) {
-    return new Entry(TERM, state.standing().index() + ahead, payload);
+    return new Entry(TERM, state.appliedMetadata().index() + ahead, payload);
   }
 
   Payload command(UnaryOperator<InternalRaftRequest.Builder> request) {
@@ -262,7 +262,7 @@ public final class StateWorld implements AutoCloseable {
   /// Must find everything it is told of already visible to readers.
   private final class Feed implements WatchFeed {
     @Override
-    public void applied(List<AppliedRevision> revisions) {
+    public void onApplied(List<AppliedRevision> revisions) {
       for (AppliedRevision revision : revisions) {
         if (kv.currentRevision() < revision.revision()) {
           throw new AssertionError("watchers hear of revisions that nobody can read");
@@ -279,7 +279,7 @@ public final class StateWorld implements AutoCloseable {
     }
 
     @Override
-    public void restarted(long revision) {
+    public void restartAt(long revision) {
       watched.add(revision + " from the history");
     }
   }

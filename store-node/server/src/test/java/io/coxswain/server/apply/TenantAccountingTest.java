@@ -238,10 +238,10 @@ class TenantAccountingTest {
     switch (random.nextInt(10)) {
       case 0 -> crashing.crash();
       case 1 -> crashing.restart();
-      case 2 -> crashing.state().tidy();
+      case 2 -> crashing.state().runCompactionStep();
       default -> {}
     }
-    int applied = (int) crashing.state().standing().index();
+    int applied = (int) crashing.state().appliedMetadata().index();
     assertThat(crashing.state().applyAll(log.subList(applied, log.size())))
         .isEqualTo(outcomes.subList(applied, log.size()));
     if (restoreAgain) {
@@ -318,7 +318,7 @@ class TenantAccountingTest {
             .setRangeEnd(bytes("\0"))
             .setRevision(revision)
             .build();
-    return steady.kv().range(RangeTranslation.query(all)).keyValues().stream()
+    return steady.kv().range(RangeTranslation.toQuery(all)).keyValues().stream()
         .filter(found -> covers(tenant, found));
   }
 

@@ -90,9 +90,9 @@ class LeaseAuthorizationTest {
     Caller ann = users.caller("ann");
 
     assertThat(refusal(proposing, ann, puts(50, 1))).isEmpty();
-    assertThat(proposing.requireTxn(ann, puts(50, 2)))
+    assertThat(proposing.authorizeTxn(ann, puts(50, 2)))
         .isPositive()
-        .isEqualTo(2 * proposing.requireTxn(ann, puts(50, 1)));
+        .isEqualTo(2 * proposing.authorizeTxn(ann, puts(50, 1)));
     assertThat(refusal(proposing, ann, puts(50, 50))).contains(WireError.REQUEST_TOO_LARGE);
     assertThat(refusal(applying, ann, puts(50, 50))).isEmpty();
   }
@@ -117,7 +117,7 @@ class LeaseAuthorizationTest {
   private static Optional<WireError> refusal(
       AccessRules rules, Caller caller, MessageLite request) {
     try {
-      rules.require(caller, request);
+      rules.authorize(caller, request);
       return Optional.empty();
     } catch (RequestFailed refused) {
       return Optional.of(refused.error());

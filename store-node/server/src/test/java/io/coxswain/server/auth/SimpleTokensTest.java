@@ -13,11 +13,11 @@ class SimpleTokensTest {
   void aTokenLivesAsLongAsItIsUsed() {
     tokens.add("a.1", "ann");
     tokens.expire(0, TTL); // applying has no clock: its time begins here
-    assertThat(tokens.use("a.1", TTL)).contains("ann");
+    assertThat(tokens.findAndRenew("a.1", TTL)).contains("ann");
     tokens.expire(2 * TTL, TTL);
-    assertThat(tokens.use("a.1", 2 * TTL)).contains("ann");
+    assertThat(tokens.findAndRenew("a.1", 2 * TTL)).contains("ann");
     tokens.expire(3 * TTL + 1, TTL);
-    assertThat(tokens.use("a.1", 3 * TTL + 1)).isEmpty();
+    assertThat(tokens.findAndRenew("a.1", 3 * TTL + 1)).isEmpty();
   }
 
   /// Whoever logs in for every request takes his own tokens away, and nobody else's.
@@ -27,10 +27,10 @@ class SimpleTokensTest {
     for (int i = 0; i <= SimpleTokens.PER_USER_MAX; i++) {
       tokens.add("a." + i, "ann");
     }
-    assertThat(tokens.use("a.0", 0)).isEmpty();
-    assertThat(tokens.use("a.1", 0)).contains("ann");
-    assertThat(tokens.use("a." + SimpleTokens.PER_USER_MAX, 0)).contains("ann");
-    assertThat(tokens.use("b.1", 0)).contains("bob");
+    assertThat(tokens.findAndRenew("a.0", 0)).isEmpty();
+    assertThat(tokens.findAndRenew("a.1", 0)).contains("ann");
+    assertThat(tokens.findAndRenew("a." + SimpleTokens.PER_USER_MAX, 0)).contains("ann");
+    assertThat(tokens.findAndRenew("b.1", 0)).contains("bob");
   }
 
   @Test
@@ -39,8 +39,8 @@ class SimpleTokensTest {
     tokens.add("a.2", "ann");
     tokens.add("b.3", "bob");
     tokens.removeAllOf("ann");
-    assertThat(tokens.use("a.1", 0)).isEmpty();
-    assertThat(tokens.use("a.2", 0)).isEmpty();
-    assertThat(tokens.use("b.3", 0)).contains("bob");
+    assertThat(tokens.findAndRenew("a.1", 0)).isEmpty();
+    assertThat(tokens.findAndRenew("a.2", 0)).isEmpty();
+    assertThat(tokens.findAndRenew("b.3", 0)).contains("bob");
   }
 }

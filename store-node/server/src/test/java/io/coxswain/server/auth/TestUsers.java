@@ -56,6 +56,6 @@ public final class TestUsers {
   }
 
   private void apply(MessageLite.Builder request) {
-    var _ = store.carryOut(request.build(), 1, DISCARDED);
+    var _ = store.apply(request.build(), 1, DISCARDED);
   }
 }

@@ -146,7 +146,7 @@ public final class ExportedStore {
     }
 
     @Override
-    public boolean isGone() {
+    public boolean isClosed() {
       return gone;
     }
 
@@ -162,7 +162,7 @@ public final class ExportedStore {
     }
 
     @Override
-    public void cutOff() {
+    public void abort() {
       cutOff = true;
     }
   }

@@ -93,18 +93,18 @@ class RestoreTest {
       disk = new SimulatedDisk(random);
       makeDurable("member/old");
       makeDurable("staged/r/member/new");
-      StagedRestore.take(disk, "another");
+      StagedRestore.swapIn(disk, "another");
       disk.trouble().cutPowerAfter(changes);
       try {
-        StagedRestore.take(disk, "r");
+        StagedRestore.swapIn(disk, "r");
         cut = false;
       } catch (PowerCut _) {
         /* it starts again */
       }
       disk.crash();
-      StagedRestore.take(disk, "r");
+      StagedRestore.swapIn(disk, "r");
       makeDurable("staged/r/member/again");
-      StagedRestore.take(disk, "r");
+      StagedRestore.swapIn(disk, "r");
       assertThat(disk.list("member")).containsExactly("new");
       assertThat(disk.list("replaced/r/member")).containsExactly("old");
     }
@@ -138,7 +138,9 @@ class RestoreTest {
     assertThat(restore(source.snapshot(), "--users=lock").locked()).containsExactly("ann [root]");
     AuthReads auth =
         new StoredAuth(
-                ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2)).view())
+                ModelStateStore.on(disk, random)
+                    .open(new StateDirectory(disk).recoverCurrent(2))
+                    .view())
             .status();
     assertThat(auth.isEnabled()).isTrue();
     assertThat(auth.rolesOf("ann")).isEmpty();
@@ -167,7 +169,7 @@ class RestoreTest {
   @ParameterizedTest
   @EnumSource
   void theNewClusterGetsTheFeatureLevelOfTheSnapshot(FeatureLevel level) throws IOException {
-    AppliedMetadata empty = ReplicatedState.standingOf(source.store, ExportedStore.TIMING);
+    AppliedMetadata empty = ReplicatedState.readAppliedMetadata(source.store, ExportedStore.TIMING);
     ReplayStart start =
         ReplayStart.newBuilder().setFeatureLevel(level.number()).setIncarnation(7).build();
     source.apply(batch -> ReplayStarts.put(batch, empty, start));
@@ -175,15 +177,19 @@ class RestoreTest {
     restore(source.snapshot());
 
     assertThat(new FormatFile(disk).read()).isEqualTo(level);
-    StateStore state = ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2));
-    assertThat(ReplicatedState.standingOf(state, ExportedStore.TIMING).features().incarnation())
+    StateStore state =
+        ModelStateStore.on(disk, random).open(new StateDirectory(disk).recoverCurrent(2));
+    assertThat(
+            ReplicatedState.readAppliedMetadata(state, ExportedStore.TIMING)
+                .features()
+                .incarnation())
         .as("its first leader draws another incarnation ID")
         .isZero();
   }
 
   @Test
   void aStandbyStartsAtItsSnapshotsPositionInThePrimarysLog() throws IOException {
-    AppliedMetadata empty = ReplicatedState.standingOf(source.store, ExportedStore.TIMING);
+    AppliedMetadata empty = ReplicatedState.readAppliedMetadata(source.store, ExportedStore.TIMING);
     assertThatThrownBy(() -> restore(source.snapshot(), "--standby"))
         .hasMessageContaining("below feature level 2");
     ReplayStart.Builder start =
@@ -197,7 +203,8 @@ class RestoreTest {
 
     restore(source.snapshot(), "--standby");
 
-    StateStore state = ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2));
+    StateStore state =
+        ModelStateStore.on(disk, random).open(new StateDirectory(disk).recoverCurrent(2));
     try (StateStore.View view = state.view()) {
       LogPosition primary = StandbyGate.load(view).getPrimary();
       assertThat(List.of(primary.getIncarnation(), primary.getIndex())).containsExactly(7L, 40L);
@@ -232,7 +239,7 @@ class RestoreTest {
     disk = new SimulatedDisk(random);
     restore(source.snapshot(), flags);
     return MvccStore.open(
-            ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2)))
+            ModelStateStore.on(disk, random).open(new StateDirectory(disk).recoverCurrent(2)))
         .tenantSpace();
   }
 
@@ -314,7 +321,7 @@ class RestoreTest {
             .index();
     assertThat(index).isEqualTo(2);
     return MvccStore.open(
-            ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(index)))
+            ModelStateStore.on(disk, random).open(new StateDirectory(disk).recoverCurrent(index)))
         .hash(0);
   }
 }

@@ -53,7 +53,7 @@ class SnapshotExportTest {
     assertThat(twice.kv.currentRevision())
         .isEqualTo(revision)
         .isEqualTo(twice.kv.compactedRevision());
-    assertThat(twice.kv.keys()).isEqualTo(source.kv.keys());
+    assertThat(twice.kv.keyCount()).isEqualTo(source.kv.keyCount());
     try (ChangeCursor events = twice.kv.history(revision)) {
       assertThat(events.next()).isFalse();
     }
@@ -74,7 +74,7 @@ class SnapshotExportTest {
   @Test
   void aStateThatIsReplacedDoesNotWaitForAClient() throws IOException {
     ExportedStore.Client slow = source.ask(0);
-    source.kv.endScans();
+    source.kv.closeScans();
     source.store.close();
     assertThat(slow.readAll()).isEmpty();
     assertThat(slow.end).isEqualTo(Status.Code.UNAVAILABLE);
@@ -85,10 +85,10 @@ class SnapshotExportTest {
     AtomicLong applied = new AtomicLong();
     Pacer pacer = new Pacer(applied::get, 0);
     applied.incrementAndGet();
-    pacer.worked(0, Pacer.TURN_NANOS);
-    assertThat(pacer.rests(Pacer.TURN_NANOS)).isTrue();
-    assertThat(pacer.rests(2 * Pacer.TURN_NANOS)).isFalse();
-    pacer.worked(Pacer.BUSY_NANOS, 2 * Pacer.BUSY_NANOS);
-    assertThat(pacer.rests(2 * Pacer.BUSY_NANOS)).isFalse();
+    pacer.recordWork(0, Pacer.TURN_NANOS);
+    assertThat(pacer.isPaused(Pacer.TURN_NANOS)).isTrue();
+    assertThat(pacer.isPaused(2 * Pacer.TURN_NANOS)).isFalse();
+    pacer.recordWork(Pacer.BUSY_NANOS, 2 * Pacer.BUSY_NANOS);
+    assertThat(pacer.isPaused(2 * Pacer.BUSY_NANOS)).isFalse();
   }
 }

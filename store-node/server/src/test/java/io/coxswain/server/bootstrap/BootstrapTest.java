@@ -54,7 +54,7 @@ class BootstrapTest {
 
     assertThat(conf.voters()).containsExactlyInAnyOrder(genesis.idOf("a"), genesis.idOf("b"));
     assertThat(members.contains(genesis.idOf("b"))).isTrue();
-    assertThat(genesis.holds(genesis.idOf("a"))).isTrue();
+    assertThat(genesis.hasMember(genesis.idOf("a"))).isTrue();
     assertThatThrownBy(() -> genesis.idOf("z")).isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -101,7 +101,7 @@ class BootstrapTest {
                     listed,
                     "--initial-advertise-peer-urls=http://10.0.0.1:1")
                 .plan(UNASKED)
-                .foundsAlone())
+                .bootstrapsAlone())
         .as("10.0.0.1 is a")
         .isTrue();
   }

@@ -96,7 +96,7 @@ class LayoutsTest {
     link(part);
     List<Path> before = tree();
 
-    assertThatThrownBy(() -> StagedRestore.take(disk, "r"))
+    assertThatThrownBy(() -> StagedRestore.swapIn(disk, "r"))
         .hasMessageContainingAll(part + " is a symbolic link", "[RESTORE_REFUSED]");
     assertThat(tree()).isEqualTo(before);
   }

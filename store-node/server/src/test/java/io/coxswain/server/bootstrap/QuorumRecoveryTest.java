@@ -58,23 +58,23 @@ class QuorumRecoveryTest {
   /// A member of three that knows of nine committed entries and holds three more.
   @BeforeEach
   void livedBefore() throws IOException {
-    try (WriteAheadLog log = new WalBootstrap(disk).bear(genesis, self).log()) {
+    try (WriteAheadLog log = new WalBootstrap(disk).bootstrap(genesis, self).log()) {
       for (int index = FIRST; index <= LAST; index++) {
         log.append(List.of(new Entry(TERM, index, new Payload.Empty())));
       }
-      log.hardState(new HardState(TERM, 0, COMMITTED));
+      log.setHardState(new HardState(TERM, 0, COMMITTED));
     }
   }
 
   private void append(Entry entry, long commit) throws IOException {
     try (WriteAheadLog log = WriteAheadLog.open(disk, DataLayout.WAL).log()) {
       log.append(List.of(entry));
-      log.hardState(new HardState(TERM, 0, commit));
+      log.setHardState(new HardState(TERM, 0, commit));
     }
   }
 
   private void carryOut(Recovery asked) throws IOException {
-    recovery().carryOut(asked);
+    recovery().recover(asked);
   }
 
   private QuorumRecovery recovery() {
@@ -88,8 +88,8 @@ class QuorumRecoveryTest {
   /// Starts a member that is told, like all others, who goes on alone from this cluster.
   private void startAs(String name) throws IOException {
     QuorumRecovery recovery = recovery();
-    recovery.carryOut(Recovery.NONE);
-    recovery.obey(new QuorumSurvivors(Map.of(genesis.clusterId(), "a", 5L, "b")), name);
+    recovery.recover(Recovery.NONE);
+    recovery.applySurvivors(new QuorumSurvivors(Map.of(genesis.clusterId(), "a", 5L, "b")), name);
   }
 
   private RecoveredLog log() throws IOException {
@@ -202,10 +202,10 @@ class QuorumRecoveryTest {
     ConfChange join = new ConfChange(ConfChange.Kind.ADD_LEARNER, 99, joiner.encode());
     try (WriteAheadLog log = opened().log()) {
       log.append(List.of(new Entry(TERM + 1, next, new Payload.Membership(join))));
-      log.hardState(new HardState(TERM + 1, self, next));
+      log.setHardState(new HardState(TERM + 1, self, next));
     }
 
-    recovery().obey(new QuorumSurvivors(Map.of(MINTED, "a")), "a");
+    recovery().applySurvivors(new QuorumSurvivors(Map.of(MINTED, "a")), "a");
 
     assertAlone(log());
     assertThat(log().lastIndex()).isEqualTo(next + 1);
@@ -216,7 +216,7 @@ class QuorumRecoveryTest {
     apply(COMMITTED);
     LogSnapshot snapshot = new LogSnapshot(COMMITTED, TERM, List.of(self), List.of());
     try (WriteAheadLog log = opened().log()) {
-      log.snapshot(snapshot);
+      log.appendSnapshot(snapshot);
     }
 
     carryOut(Recovery.RECOVER_QUORUM);
@@ -319,7 +319,7 @@ class QuorumRecoveryTest {
                   next,
                   new Payload.Membership(
                       new ConfChange(ConfChange.Kind.ADD_LEARNER, 99, joiner.encode())))));
-      log.hardState(new HardState(TERM + 1, self, next));
+      log.setHardState(new HardState(TERM + 1, self, next));
     }
     RecoveredLog grown = log();
 
@@ -355,7 +355,7 @@ class QuorumRecoveryTest {
                     ModelStateStore.on(empty, random.split()),
                     () -> MINTED,
                     MemberCore.configuredTiming(config.timing()))
-                .carryOut(asked))
+                .recover(asked))
         .hasMessageContaining("RECOVERY_REFUSED")
         .hasMessageContaining("the data directory is empty");
     assertThat(empty.list("")).isEmpty();

@@ -98,9 +98,9 @@ class RecoveryIncarnationTest {
         new Payload.Command(
             RequestEncoder.encode(
                 FeatureLevel.TWO, 0, 0, Caller.MEMBER, RequestKind.FEATURE_LEVEL, change));
-    try (WriteAheadLog log = new WalBootstrap(disk).bear(cluster, cluster.idOf("a")).log()) {
+    try (WriteAheadLog log = new WalBootstrap(disk).bootstrap(cluster, cluster.idOf("a")).log()) {
       log.append(List.of(new Entry(1, RAISE, payload)));
-      log.hardState(new HardState(1, 0, raise == Raise.COMMITTED ? RAISE : RAISE - 1));
+      log.setHardState(new HardState(1, 0, raise == Raise.COMMITTED ? RAISE : RAISE - 1));
     }
     if (raise == Raise.APPLIED) {
       var _ = applyLog();
@@ -110,9 +110,9 @@ class RecoveryIncarnationTest {
   private void recover(Recovery flag) throws IOException {
     QuorumRecovery recovery =
         new QuorumRecovery(disk, ModelStateStore.on(disk, random.split()), random, timing);
-    recovery.carryOut(flag);
+    recovery.recover(flag);
     if (flag == Recovery.NONE) {
-      recovery.obey(new QuorumSurvivors(Map.of(cluster.clusterId(), "a")), "a");
+      recovery.applySurvivors(new QuorumSurvivors(Map.of(cluster.clusterId(), "a")), "a");
     }
   }
 

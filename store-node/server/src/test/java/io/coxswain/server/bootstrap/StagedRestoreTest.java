@@ -17,7 +17,7 @@ class StagedRestoreTest {
     StagedRestore.discard(disk, "second");
 
     assertThat(disk.list("staged")).containsExactly("first");
-    StagedRestore.take(disk, "first");
+    StagedRestore.swapIn(disk, "first");
     assertThat(disk.list("member")).containsExactly("first");
   }
 

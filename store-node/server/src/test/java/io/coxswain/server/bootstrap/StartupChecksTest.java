@@ -14,7 +14,7 @@ class StartupChecksTest {
     IOException full =
         new Disk.NoSpace("Auf dem Gerät ist kein Speicherplatz mehr verfügbar", null);
 
-    assertThat(StartupChecks.unusable(Path.of("data"), full))
+    assertThat(StartupChecks.dataDirFault(Path.of("data"), full))
         .hasMessageContaining("Free disk space")
         .hasMessageNotContaining("empty data directory");
   }
@@ -24,7 +24,7 @@ class StartupChecksTest {
   void anUnknownErrorIsNoDamageAndMayBeAFullDisk() {
     IOException unknown = new FileSystemException("member/incoming", null, "Kein Speicherplatz");
 
-    assertThat(StartupChecks.unusable(Path.of("data"), unknown))
+    assertThat(StartupChecks.dataDirFault(Path.of("data"), unknown))
         .hasMessageContainingAll("Free disk space and inodes", "[DATA_DIR_UNUSABLE]");
   }
 }

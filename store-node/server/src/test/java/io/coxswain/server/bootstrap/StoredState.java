@@ -29,15 +29,15 @@ final class StoredState {
     WatchFeed nobody =
         new WatchFeed() {
           @Override
-          public void applied(List<AppliedRevision> revisions) {}
+          public void onApplied(List<AppliedRevision> revisions) {}
 
           @Override
-          public void restarted(long revision) {}
+          public void restartAt(long revision) {}
         };
     try (AppliedState state =
         new AppliedState(
             ModelStateStore.on(disk, random),
-            new StateDirectory(disk).current(0),
+            new StateDirectory(disk).recoverCurrent(0),
             new ReplicatedState.Neighbours(
                 new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
                 nobody,
@@ -46,9 +46,11 @@ final class StoredState {
             timing,
             MemoryPlan.DEFAULT)) {
       state.apply(
-          entries.stream().filter(entry -> entry.index() > state.standing().index()).toList());
+          entries.stream()
+              .filter(entry -> entry.index() > state.appliedMetadata().index())
+              .toList());
       state.flush();
-      return state.standing();
+      return state.appliedMetadata();
     }
   }
 }

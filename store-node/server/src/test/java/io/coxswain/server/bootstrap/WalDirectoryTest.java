@@ -24,7 +24,7 @@ class WalDirectoryTest {
     found(data, log);
     data.crash();
     log.crash();
-    assertThat(WriteAheadLog.identity(pair(data, log), DataLayout.WAL).memberId()).isOne();
+    assertThat(WriteAheadLog.readIdentity(pair(data, log), DataLayout.WAL).memberId()).isOne();
     assertThat(data.exists(DataLayout.WAL)).isFalse();
   }
 
@@ -70,7 +70,7 @@ class WalDirectoryTest {
   private void found(Disk ofData, Disk ofLog) throws IOException {
     Disk both = pair(ofData, ofLog);
     WriteAheadLog.create(both, DataLayout.WAL, new LogIdentity(1, 2)).close();
-    var _ = new StateDirectory(both).current(0);
+    var _ = new StateDirectory(both).recoverCurrent(0);
   }
 
   private Disk pair(Disk ofData, Disk ofLog) throws IOException {

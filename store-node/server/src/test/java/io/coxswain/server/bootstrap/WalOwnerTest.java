@@ -29,7 +29,7 @@ class WalOwnerTest {
 
     Member(long id) throws IOException {
       WriteAheadLog.create(both, DataLayout.WAL, new LogIdentity(id, 7)).close();
-      var _ = new StateDirectory(both).current(0);
+      var _ = new StateDirectory(both).recoverCurrent(0);
     }
 
     void start() throws IOException {

@@ -31,7 +31,7 @@ class WaitingCallsTest {
     ManagedChannel channel = InProcessChannelBuilder.forName(name).directExecutor().build();
     FairPool pool = new FairPool(() -> 1 << 20);
     AnswerBudget answers = new AnswerBudget(new Ledger(MemoryPlan.DEFAULT), new FakeClock());
-    ExecutorService threads = WaitingThreads.open();
+    ExecutorService threads = WaitingThreads.newExecutor();
     WaitingCalls calls = new WaitingCalls(channel, threads, pool, pool, answers);
     BindableService failing =
         new LockGrpc.LockImplBase() {
@@ -46,7 +46,7 @@ class WaitingCallsTest {
         };
     Server server =
         InProcessServerBuilder.forName(name)
-            .addService(ChunkedResponses.in(failing.bindService(), _ -> {}))
+            .addService(ChunkedResponses.wrap(failing.bindService(), _ -> {}))
             .build()
             .start();
     try (threads) {

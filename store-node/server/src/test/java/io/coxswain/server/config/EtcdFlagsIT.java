@@ -19,6 +19,6 @@ class EtcdFlagsIT {
                 .results()
                 .map(flag -> flag.group(1)))
         .hasSizeGreaterThan(100)
-        .allMatch(Settings.Collector::knows);
+        .allMatch(Settings.Collector::isKnown);
   }
 }

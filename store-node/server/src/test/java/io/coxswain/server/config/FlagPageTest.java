@@ -50,7 +50,7 @@ class FlagPageTest {
 
   private static String gates(boolean served) {
     return Stream.of(FeatureGate.values())
-        .filter(gate -> gate.isServed() == served)
+        .filter(gate -> gate.isSupported() == served)
         .map(FeatureGate::gateName)
         .collect(Collectors.joining("`, `", "`", "`"));
   }

@@ -55,7 +55,7 @@ class NodeConfigTest {
                     List.of(peer),
                     List.of(client)),
                 new NodeConfig.Bootstrap(
-                    InitialCluster.alone("default", List.of(peer)),
+                    InitialCluster.singleMember("default", List.of(peer)),
                     NodeConfig.Bootstrap.State.NEW,
                     "etcd-cluster",
                     NodeConfig.Bootstrap.Recovery.NONE,

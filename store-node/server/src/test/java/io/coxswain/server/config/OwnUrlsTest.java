@@ -37,7 +37,7 @@ class OwnUrlsTest {
 
     NodeConfig alone = NodeConfig.read(everywhere, Map.of(), new Networked("10.0.0.7"));
     assertThat(alone.urls().advertisePeer()).isEqualTo(reachable);
-    assertThat(alone.bootstrap().cluster()).isEqualTo(InitialCluster.alone("a", reachable));
+    assertThat(alone.bootstrap().cluster()).isEqualTo(InitialCluster.singleMember("a", reachable));
     assertThat(NodeConfig.read(everywhere, Map.of(), new Networked("fd00::7")).urls())
         .satisfies(urls -> assertThat(urls.advertisePeer()).hasToString("[http://[fd00::7]:2381]"));
     assertThat(NodeConfig.read(everywhere, Map.of(), NO_FILES).urls().advertisePeer())

@@ -67,12 +67,12 @@ class CallsInFlightTest {
   /// Deleting 300000 keys on a slow machine was told to have timed out, while it was being carried out.
   @Test
   void whoWaitsForARequestThatIsBeingCarriedOutWaitsForItsAnswer() {
-    PendingCalls calls = PendingCalls.within(7, 10);
+    PendingCalls calls = PendingCalls.withLimit(7, 10);
     var large = calls.requests().register(1, 0, 100).orElseThrow();
     var other = calls.requests().register(2, 0, 100).orElseThrow();
 
-    calls.takesLong(8, 2);
-    calls.takesLong(7, 1);
+    calls.markLongRunning(8, 2);
+    calls.markLongRunning(7, 1);
     calls.requests().expire(200, _ -> WireError.TIMEOUT);
 
     assertThat(calls.isWaiting(7, 1)).isTrue();
@@ -109,14 +109,14 @@ class CallsInFlightTest {
     queue.add(request(2, 5));
 
     var batch = queue.nextBatch();
-    queue.refused(
+    queue.onRefused(
         batch, ProposalResult.Reason.NO_LEADER, (request, _) -> refused.add(request.requestId()));
     assertThat(queue.nextBatch()).isEmpty();
     wanted.remove(1L);
-    queue.release();
+    queue.resume();
     batch = queue.nextBatch();
     assertThat(batch).singleElement().isEqualTo(batch.getFirst());
-    queue.refused(
+    queue.onRefused(
         batch,
         ProposalResult.Reason.STALE_TIMING_EPOCH,
         (request, _) -> refused.add(request.requestId()));
@@ -133,12 +133,12 @@ class CallsInFlightTest {
     inFlight.add(List.of(request(3, 5)), 5);
     wanted.remove(1L);
 
-    assertThat(inFlight.lostBefore(4)).isEmpty();
-    assertThat(inFlight.lostBefore(5))
+    assertThat(inFlight.removeLostBefore(4)).isEmpty();
+    assertThat(inFlight.removeLostBefore(5))
         .singleElement()
         .satisfies(lost -> assertThat(lost.requestId()).isEqualTo(2));
-    assertThat(inFlight.lostBefore(5)).as("it is told once").isEmpty();
-    assertThat(inFlight.unknown())
+    assertThat(inFlight.removeLostBefore(5)).as("it is told once").isEmpty();
+    assertThat(inFlight.removeAll())
         .singleElement()
         .satisfies(lost -> assertThat(lost.requestId()).isEqualTo(3));
   }
@@ -153,7 +153,7 @@ class CallsInFlightTest {
     assertThat(inFlight.size()).isEqualTo(2);
 
     wanted.remove(3L);
-    inFlight.forgetAnswered();
+    inFlight.removeCompleted();
     assertThat(inFlight.size()).isEqualTo(1);
   }
 
@@ -163,22 +163,24 @@ class CallsInFlightTest {
     ConsensusEvent.Read a = new ConsensusEvent.Read(new CompletableFuture<>(), 0);
     ConsensusEvent.Read b = new ConsensusEvent.Read(new CompletableFuture<>(), 1);
     rounds.add(a);
-    assertThat(rounds.close(10)).isEqualTo(OptionalLong.of(1));
+    assertThat(rounds.startRound(10)).isEqualTo(OptionalLong.of(1));
     rounds.add(b);
-    assertThat(rounds.answered(1)).containsExactly(a);
-    assertThat(rounds.close(20)).isEqualTo(OptionalLong.of(2));
+    assertThat(rounds.completeRound(1)).containsExactly(a);
+    assertThat(rounds.startRound(20)).isEqualTo(OptionalLong.of(2));
 
     rounds.countSlow(520, 500);
-    assertThat(rounds.close(520)).as("a slow round keeps its readers").isEmpty();
-    rounds.dropped(2);
-    assertThat(rounds.close(520)).isEqualTo(OptionalLong.of(3));
-    assertThat(rounds.answered(2)).as("its readers were asked again under a fresh id").isEmpty();
-    rounds.dropped(3);
+    assertThat(rounds.startRound(520)).as("a slow round keeps its readers").isEmpty();
+    rounds.retryRound(2);
+    assertThat(rounds.startRound(520)).isEqualTo(OptionalLong.of(3));
+    assertThat(rounds.completeRound(2))
+        .as("its readers were asked again under a fresh id")
+        .isEmpty();
+    rounds.retryRound(3);
     rounds.fail(read -> read.startNanos() == 1, WireError.TIMEOUT);
 
     assertThat(error(b.reader())).isEqualTo(WireError.TIMEOUT);
     assertThat(rounds.size()).isZero();
-    assertThat(rounds.close(530)).isEmpty();
+    assertThat(rounds.startRound(530)).isEmpty();
   }
 
   @Test
@@ -190,13 +192,13 @@ class CallsInFlightTest {
     queue.add(early);
     queue.add(late);
 
-    assertThat(early.claim().withdraw()).isTrue();
+    assertThat(early.claim().tryWithdraw()).isTrue();
     assertThat(queue.nextBatch()).containsExactly(late);
-    assertThat(late.claim().withdraw()).isFalse();
+    assertThat(late.claim().tryWithdraw()).isFalse();
 
-    queue.refused(List.of(late), ProposalResult.Reason.TRANSFERRING, (_, _) -> {});
-    assertThat(late.claim().withdraw()).isTrue();
-    queue.release();
+    queue.onRefused(List.of(late), ProposalResult.Reason.TRANSFERRING, (_, _) -> {});
+    assertThat(late.claim().tryWithdraw()).isTrue();
+    queue.resume();
     assertThat(queue.nextBatch()).isEmpty();
     assertThat(dropped).containsExactly(1L, 2L);
   }

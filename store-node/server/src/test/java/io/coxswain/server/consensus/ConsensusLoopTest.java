@@ -143,7 +143,7 @@ class ConsensusLoopTest {
     member.hearLeader(2, 7);
     long id = member.ids.next();
     var write =
-        member.desk.hand(
+        member.desk.submit(
             id,
             new Payload.Command(
                 RequestEncoder.encode(

@@ -31,7 +31,7 @@ final class LoopUnderTest {
   private static final Timing TIMING = new Timing(0, SECOND / 10, SECOND, SECOND / 10);
   final ManualClock clock = new ManualClock();
   final Crank<ConsensusEvent> lane = new Crank<>(clock, 1000);
-  final PendingCalls pending = PendingCalls.within(1, 1 << 20);
+  final PendingCalls pending = PendingCalls.withLimit(1, 1 << 20);
   final RequestIds ids = new RequestIds(1);
   final List<Ready> unwritten = new ArrayList<>();
   final List<Message> sent = new ArrayList<>();
@@ -136,7 +136,7 @@ final class LoopUnderTest {
     }
 
     @Override
-    public void onConsensus(ConsensusView view) {}
+    public void onLeaderOrTermChange(ConsensusView view) {}
 
     @Override
     public void onInput(Input input, long nowNanos) {}

@@ -18,7 +18,7 @@ class AtomicFileTest {
     disk.createDirectories("member");
     AtomicFile file = new AtomicFile(disk, "member", "CURRENT");
     file.replace("00000000000000b5");
-    assertThat(file.text()).isEqualTo("00000000000000b5");
+    assertThat(file.readText()).isEqualTo("00000000000000b5");
 
     for (int bit = 0; bit < 8 * disk.content("member/CURRENT").length; bit++) {
       disk.flipBits("member/CURRENT", bit / 8, 1 << bit % 8);
@@ -27,7 +27,7 @@ class AtomicFileTest {
           .hasMessageContaining("member/CURRENT");
       disk.flipBits("member/CURRENT", bit / 8, 1 << bit % 8);
     }
-    assertThat(file.text()).isEqualTo("00000000000000b5");
+    assertThat(file.readText()).isEqualTo("00000000000000b5");
   }
 
   @Test

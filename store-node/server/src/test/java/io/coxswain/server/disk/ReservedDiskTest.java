@@ -21,13 +21,13 @@ class ReservedDiskTest {
   @Test
   void aWriteThatFindsNoRoomTakesWhatWasHeldBack() throws IOException {
     disk.grow();
-    assertThat(disk.heldBytes()).isEqualTo(RESERVE);
+    assertThat(disk.reservedBytes()).isEqualTo(RESERVE);
     try (Disk.File log = disk.create("member/log")) {
       whole.trouble().limitFreeBytes(500);
       byte[] written = random(500 + RESERVE);
       log.write(0, ByteBuffer.wrap(written));
       assertThat(whole.content("member/log")).as("from where it had stopped").isEqualTo(written);
-      assertThat(disk.heldBytes()).isZero();
+      assertThat(disk.reservedBytes()).isZero();
 
       assertThatThrownBy(() -> log.write(written.length, ByteBuffer.allocate(1)))
           .isInstanceOf(Disk.NoSpace.class);
@@ -37,12 +37,12 @@ class ReservedDiskTest {
   @Test
   void itGrowsAgainWhenThereIsRoom() throws IOException {
     disk.grow();
-    assertThat(disk.letGo()).isTrue();
-    assertThat(disk.letGo()).isFalse();
+    assertThat(disk.releaseReserve()).isTrue();
+    assertThat(disk.releaseReserve()).isFalse();
     assertThat(disk.missingBytes()).isEqualTo(RESERVE);
     disk.grow();
     disk.grow();
-    assertThat(disk.heldBytes()).isEqualTo(RESERVE);
+    assertThat(disk.reservedBytes()).isEqualTo(RESERVE);
   }
 
   @Test

@@ -82,7 +82,7 @@ class LargeEventsTest {
     for (Client client : clients) {
       client.awaitEnd();
     }
-    assertThat(server.member.memory.taken(Share.WATCHES)).isZero();
+    assertThat(server.member.memory.used(Share.WATCHES)).isZero();
   }
 
   /// So thousands of them leave room for those that read.
@@ -93,7 +93,7 @@ class LargeEventsTest {
         client -> client.watch.outlet.send(new Notice.Events(0, 6, List.of(large), false)));
     long nearlyNothing = 3L * MIB; // the event, on the heap
     long deadline = System.nanoTime() + GatewayUnderTest.PATIENCE.toNanos();
-    while (server.member.memory.taken(Share.WATCHES) > nearlyNothing) {
+    while (server.member.memory.used(Share.WATCHES) > nearlyNothing) {
       assertThat(System.nanoTime()).as("still too much is taken").isLessThan(deadline);
       clients.forEach(client -> client.watch.outlet.unreadNanos()); // as the watch room asks
     }
@@ -105,11 +105,11 @@ class LargeEventsTest {
   void smallMessagesShareBuffersAndKeepTheirPlacesAmongOthers() throws Exception {
     Client client = new Client();
     client.watch.outlet.send(new Notice.Events(0, 1, List.of(large), false));
-    long before = server.member.memory.taken(Share.WATCHES);
+    long before = server.member.memory.used(Share.WATCHES);
     for (int revision = 2; revision <= 100; revision++) {
       client.watch.outlet.send(new Notice.Events(0, revision, List.of(small), false));
     }
-    assertThat(server.member.memory.taken(Share.WATCHES) - before).isLessThan(100 * 200);
+    assertThat(server.member.memory.used(Share.WATCHES) - before).isLessThan(100 * 200);
 
     client.call.request(Integer.MAX_VALUE);
     Event middling =
@@ -137,9 +137,9 @@ class LargeEventsTest {
     Client client = new Client();
     client.watch.outlet.send(new Notice.Events(0, 6, List.of(large), false));
     assertThat(client.watch.outlet.isReady()).isFalse();
-    client.watch.outlet.cutOff();
+    client.watch.outlet.abort();
     client.awaitEnd();
-    assertThat(server.member.memory.taken(Share.WATCHES)).isZero();
+    assertThat(server.member.memory.used(Share.WATCHES)).isZero();
   }
 
   /// Reads that its watch was created, and the rest when it is told to.

@@ -145,11 +145,11 @@ class UnfinishedRequestsTest {
         out.write(HexFormat.of().parseHex("81feffff00000000"));
       }
       out.write("a".repeat(bytes).getBytes(US_ASCII));
-      while (memory.taken(Share.REQUESTS) < bytes) {
+      while (memory.used(Share.REQUESTS) < bytes) {
         assertOthersAreServed();
       }
 
-      memory.take(Share.REQUESTS, memory.bytesMax(Share.REQUESTS));
+      memory.reserve(Share.REQUESTS, memory.bytesMax(Share.REQUESTS));
       // With no room left it is closed: at the latest when more of it comes.
       assertThatThrownBy(
               () -> {

@@ -27,10 +27,10 @@ class UnreadAnswersTest {
       client.getOutputStream().write(request.getBytes(US_ASCII));
       InputStream answer = client.getInputStream();
       assertThat(new String(answer.readNBytes(12), US_ASCII)).isEqualTo("HTTP/1.1 200");
-      assertThat(server.member.memory.taken(Share.ANSWERS)).isGreaterThan(9 * VALUE_BYTES);
+      assertThat(server.member.memory.used(Share.ANSWERS)).isGreaterThan(9 * VALUE_BYTES);
 
       assertThat(answer.readAllBytes()).hasSizeGreaterThan(9 * VALUE_BYTES);
-      while (server.member.memory.taken(Share.ANSWERS) > 0) { // as soon as the server has seen it
+      while (server.member.memory.used(Share.ANSWERS) > 0) { // as soon as the server has seen it
         assertThat(server.get("/version").statusCode()).isEqualTo(200);
       }
     }

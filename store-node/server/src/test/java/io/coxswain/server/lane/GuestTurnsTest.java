@@ -59,7 +59,7 @@ class GuestTurnsTest {
     }
 
     @Override
-    public boolean admitsGuests() {
+    public boolean runsOnCallerThread() {
       return true;
     }
 

@@ -104,7 +104,7 @@ class ThreadLanesTest {
     feeding.offer(() -> {
       started.countDown();
       join(threadOfFed);
-      LaneStuck.require(fed.offer(() -> {}), "fed");
+      LaneStuck.requireAccepted(fed.offer(() -> {}), "fed");
     });
     await(started);
     lanes.close();
@@ -115,7 +115,7 @@ class ThreadLanesTest {
   void aLaneThatIsStuckIsAFailureWhileTheOthersRun() {
     lanes
         .<Runnable>open("feeding", ROOMY, _ -> new TaskLane())
-        .offer(() -> LaneStuck.require(false, "fed"));
+        .offer(() -> LaneStuck.requireAccepted(false, "fed"));
     await(failed);
     assertThat(failure.get())
         .isInstanceOf(LaneStuck.class)
@@ -131,7 +131,7 @@ class ThreadLanesTest {
     });
     await(failed);
     Thread threadOfFeeding = threadOf(feeding);
-    feeding.offer(() -> LaneStuck.require(failing.offer(() -> {}), "failing"));
+    feeding.offer(() -> LaneStuck.requireAccepted(failing.offer(() -> {}), "failing"));
     join(threadOfFeeding);
     assertThat(failure.get()).hasMessage("the reason");
   }

@@ -120,7 +120,8 @@ class LauncherIT {
     String said = String.join("\n", runScript(1, Map.of(), "backup", "list"));
 
     assertThat(said).contains("coxswain-store backup needs the tools in " + home + "/lib/tools");
-    assertThatThrownBy(() -> Launcher.program(jar(), List.of("backup", "list"))).hasMessage(said);
+    assertThatThrownBy(() -> Launcher.programArguments(jar(), List.of("backup", "list")))
+        .hasMessage(said);
   }
 
   private void installTools(String version) throws IOException {
@@ -134,8 +135,8 @@ class LauncherIT {
 
   private List<String> assertBothStartTheSame(Map<String, String> environment, String... arguments)
       throws Exception {
-    List<String> words = new ArrayList<>(Launcher.options(jar(), MACHINE_MIB, environment));
-    words.addAll(Launcher.program(jar(), List.of(arguments)));
+    List<String> words = new ArrayList<>(Launcher.jvmOptions(jar(), MACHINE_MIB, environment));
+    words.addAll(Launcher.programArguments(jar(), List.of(arguments)));
     assertThat(runScript(0, environment, arguments)).isEqualTo(words);
     return words;
   }

@@ -113,7 +113,7 @@ class CheckpointsTest extends LessorFixture {
     List<LeaseCheckpoint> proposed = List.copyOf(member.checkpoints);
     member.checkpoints.clear();
     proposed.forEach(one -> book.checkpoint(batch, one.getID(), one.getRemainingTTL()));
-    book.announce();
+    book.notifyListener();
     member.applied.complete(null);
     settle();
     return proposed.stream().map(one -> one.getID() + ": " + one.getRemainingTTL()).toList();

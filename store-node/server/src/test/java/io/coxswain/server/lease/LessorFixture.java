@@ -43,13 +43,13 @@ abstract class LessorFixture {
 
   void grant(long id, long ttlSeconds) {
     book.grant(batch, id, ttlSeconds, "");
-    book.announce();
+    book.notifyListener();
     settle();
   }
 
   void revoke(long id) {
     book.revoke(batch, id);
-    book.announce();
+    book.notifyListener();
     settle();
   }
 
@@ -78,7 +78,7 @@ abstract class LessorFixture {
     CompletableFuture<Void> applied = new CompletableFuture<>();
 
     @Override
-    public CompletableFuture<Void> confirmLead() {
+    public CompletableFuture<Void> confirmLeadership() {
       CompletableFuture<Void> round = new CompletableFuture<>();
       rounds.add(round);
       return round;

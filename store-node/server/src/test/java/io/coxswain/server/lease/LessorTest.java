@@ -123,7 +123,7 @@ class LessorTest extends LessorFixture {
   void unknownLeasesAreAnsweredNothingLeft() {
     lead(5);
     CompletableFuture<Long> renewal = lessor.renew(9);
-    CompletableFuture<Optional<TimeToLive>> inspection = lessor.inspect(9);
+    CompletableFuture<Optional<TimeToLive>> inspection = lessor.timeToLive(9);
     settle();
     member.confirm();
     settle();
@@ -186,7 +186,7 @@ class LessorTest extends LessorFixture {
     for (long id = 1; id <= 3; id++) {
       grant(id, 10);
       for (int key = 0; key < Expiry.IN_FLIGHT_MAX; key++) {
-        book.move(batch, ByteString.copyFromUtf8("%d %d".formatted(id, key)), 0, id);
+        book.moveKey(batch, ByteString.copyFromUtf8("%d %d".formatted(id, key)), 0, id);
       }
     }
     pass(10);
@@ -234,7 +234,7 @@ class LessorTest extends LessorFixture {
     grant(1, 100);
     grant(2, 10);
     pass(3);
-    CompletableFuture<Optional<TimeToLive>> left = lessor.inspect(1);
+    CompletableFuture<Optional<TimeToLive>> left = lessor.timeToLive(1);
     settle();
     member.confirm();
     settle();

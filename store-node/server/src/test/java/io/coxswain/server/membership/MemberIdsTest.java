@@ -12,7 +12,7 @@ class MemberIdsTest {
   @Test
   void mintsTheIdsThatEtcdMints() {
     long member =
-        MemberIds.ofGenesisMember(List.of(URI.create("http://localhost:2380")), "etcd-cluster");
+        MemberIds.ofInitialMember(List.of(URI.create("http://localhost:2380")), "etcd-cluster");
 
     assertThat(Long.toHexString(member)).isEqualTo("8e9e05c52164694d");
     assertThat(Long.toHexString(MemberIds.ofCluster(List.of(member))))
@@ -24,8 +24,8 @@ class MemberIdsTest {
     URI a = URI.create("http://a:1");
     URI b = URI.create("http://b:1");
 
-    assertThat(MemberIds.ofGenesisMember(List.of(a, b), "t"))
-        .isEqualTo(MemberIds.ofGenesisMember(List.of(b, a), "t"));
+    assertThat(MemberIds.ofInitialMember(List.of(a, b), "t"))
+        .isEqualTo(MemberIds.ofInitialMember(List.of(b, a), "t"));
     assertThat(MemberIds.ofCluster(List.of(-1L, 1L)))
         .isEqualTo(MemberIds.ofCluster(List.of(1L, -1L)));
   }

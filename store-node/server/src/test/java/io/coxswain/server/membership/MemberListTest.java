@@ -32,13 +32,13 @@ class MemberListTest {
 
   @Test
   void livesThroughAMembersLife() {
-    commit(Kind.ADD_VOTER, ConfigChangeContext.ofGenesis(1, List.of("http://a:1")));
+    commit(Kind.ADD_VOTER, ConfigChangeContext.ofInitialMember(1, List.of("http://a:1")));
     commit(
         Kind.ADD_LEARNER,
         new ConfigChangeContext(-2, List.of("http://b:1"), true, "", false, 1, 8));
     Site east = Site.newBuilder().setName("east").setRole(Site.Role.PREFERRED).build();
     list =
-        list.published(
+        list.withAttributes(
             -2,
             Attributes.newBuilder()
                 .setName("b")
@@ -73,7 +73,8 @@ class MemberListTest {
     commit(Kind.UPDATE, context(5, "http://z:1"));
 
     assertThat(list).isEqualTo(before);
-    assertThat(list.published(5, Attributes.newBuilder().setName("x").build())).isEqualTo(before);
+    assertThat(list.withAttributes(5, Attributes.newBuilder().setName("x").build()))
+        .isEqualTo(before);
   }
 
   @Test

@@ -90,7 +90,7 @@ class ReconfigCheckTest {
             progress);
     MemberList list = new MemberList(appliedConfIndex, members, Set.of());
     return new ReconfigCheck(status, list, longConnected, strict)
-        .judge(change, expectedIndex, PROPOSER);
+        .check(change, expectedIndex, PROPOSER);
   }
 
   private List<Long> ids(boolean learner) {

@@ -15,28 +15,28 @@ class LedgerTest {
 
   @Test
   void aShareIsTakenUpToItsBoundAndNoFurther() {
-    assertThat(ledger.tryTake(ANSWERS, all - 1)).isTrue();
-    assertThat(ledger.tryTake(ANSWERS, 2)).isFalse();
-    assertThat(ledger.tryTake(ANSWERS, 1)).isTrue();
-    assertThat(ledger.tryTake(REQUESTS, 1)).as("another share").isTrue();
+    assertThat(ledger.tryReserve(ANSWERS, all - 1)).isTrue();
+    assertThat(ledger.tryReserve(ANSWERS, 2)).isFalse();
+    assertThat(ledger.tryReserve(ANSWERS, 1)).isTrue();
+    assertThat(ledger.tryReserve(REQUESTS, 1)).as("another share").isTrue();
 
-    ledger.giveBack(ANSWERS, all);
-    assertThat(ledger.taken(ANSWERS)).isZero();
+    ledger.release(ANSWERS, all);
+    assertThat(ledger.used(ANSWERS)).isZero();
     assertThat(ledger.peak(ANSWERS)).isEqualTo(all);
   }
 
   @Test
   void whatIsThereAlreadyIsCountedBeyondTheBound() {
-    ledger.take(ANSWERS, all + 5);
-    assertThat(ledger.taken(ANSWERS)).isEqualTo(all + 5);
-    assertThat(ledger.tryTake(ANSWERS, 0)).isFalse();
+    ledger.reserve(ANSWERS, all + 5);
+    assertThat(ledger.used(ANSWERS)).isEqualTo(all + 5);
+    assertThat(ledger.tryReserve(ANSWERS, 0)).isFalse();
   }
 
   @Test
   void moreThanWasTakenNeverComesBack() {
-    ledger.take(ANSWERS, 3);
-    assertThatThrownBy(() -> ledger.giveBack(ANSWERS, 5)).hasMessageContaining("2 more");
-    assertThat(ledger.taken(ANSWERS)).isEqualTo(3);
+    ledger.reserve(ANSWERS, 3);
+    assertThatThrownBy(() -> ledger.release(ANSWERS, 5)).hasMessageContaining("2 more");
+    assertThat(ledger.used(ANSWERS)).isEqualTo(3);
   }
 
   @Test
@@ -46,14 +46,14 @@ class LedgerTest {
             .mapToObj(_ ->
                 CompletableFuture.runAsync(() -> {
                   for (int i = 0; i < 20_000; i++) {
-                    if (ledger.tryTake(ANSWERS, all / 3)) {
-                      ledger.giveBack(ANSWERS, all / 3);
+                    if (ledger.tryReserve(ANSWERS, all / 3)) {
+                      ledger.release(ANSWERS, all / 3);
                     }
                   }
                 }))
             .toArray(CompletableFuture[]::new);
     CompletableFuture.allOf(takers).join();
-    assertThat(ledger.taken(ANSWERS)).isZero();
+    assertThat(ledger.used(ANSWERS)).isZero();
     assertThat(ledger.peak(ANSWERS)).isPositive().isLessThanOrEqualTo(all);
   }
 }

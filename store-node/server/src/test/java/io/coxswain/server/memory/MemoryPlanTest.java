@@ -57,9 +57,10 @@ class MemoryPlanTest {
   @Test
   void largeArraysTakeWholeRegions() {
     MemoryPlan plan = MemoryPlan.DEFAULT;
-    assertThat(plan.onHeap(1000)).isEqualTo(1000);
-    assertThat(plan.onHeap(600 << 10)).isEqualTo(MIB);
-    assertThat(plan.onHeap(MIB + 1)).isEqualTo(2 * MIB);
-    assertThat(MemoryPlan.of(8192 * MIB, 4096 * MIB, 512 * MIB).onHeap(MIB)).isEqualTo(2 * MIB);
+    assertThat(plan.heapFootprint(1000)).isEqualTo(1000);
+    assertThat(plan.heapFootprint(600 << 10)).isEqualTo(MIB);
+    assertThat(plan.heapFootprint(MIB + 1)).isEqualTo(2 * MIB);
+    assertThat(MemoryPlan.of(8192 * MIB, 4096 * MIB, 512 * MIB).heapFootprint(MIB))
+        .isEqualTo(2 * MIB);
   }
 }

@@ -31,7 +31,7 @@ class MetricsTest {
   @Test
   void gaugesAreAskedAtScrape() throws IOException {
     double[] now = {1};
-    metrics.compute(Metric.HAS_LEADER, () -> now[0]);
+    metrics.registerCallback(Metric.HAS_LEADER, () -> now[0]);
     assertThat(text())
         .contains("# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1.0\n");
     now[0] = 0;
@@ -40,9 +40,9 @@ class MetricsTest {
 
   @Test
   void oneFamilyTakesManyLabelValues() throws IOException {
-    metrics.count(Metric.PEER_SENT_BYTES, "a").add(10);
-    metrics.count(Metric.PEER_SENT_BYTES, "b").add(20);
-    metrics.count(Metric.PEER_SENT_BYTES, "a").add(1);
+    metrics.counter(Metric.PEER_SENT_BYTES, "a").add(10);
+    metrics.counter(Metric.PEER_SENT_BYTES, "b").add(20);
+    metrics.counter(Metric.PEER_SENT_BYTES, "a").add(1);
     assertThat(text())
         .contains(
             "etcd_network_peer_sent_bytes_total{To=\"a\"} 11.0\n",
@@ -52,7 +52,7 @@ class MetricsTest {
   /// The mixin's alert rules ask for these very buckets.
   @Test
   void syncsFallIntoEtcdsBuckets() throws IOException {
-    DoubleConsumer fsync = metrics.observe(Metric.WAL_FSYNC);
+    DoubleConsumer fsync = metrics.histogram(Metric.WAL_FSYNC);
     fsync.accept(0.003);
     assertThat(text())
         .contains(
@@ -66,19 +66,19 @@ class MetricsTest {
 
   @Test
   void namesWithoutSuffixStayAsTheyAre() throws IOException {
-    metrics.count(Metric.HEALTH_SUCCESS).increment();
+    metrics.counter(Metric.HEALTH_SUCCESS).increment();
     assertThat(text()).contains("\netcd_server_health_success 1.0\n");
   }
 
   @Test
   void labelsAndTypesAreChecked() {
-    assertThatThrownBy(() -> metrics.count(Metric.PEER_SENT_BYTES))
+    assertThatThrownBy(() -> metrics.counter(Metric.PEER_SENT_BYTES))
         .hasMessageContaining("etcd_network_peer_sent_bytes_total has the labels [To]");
-    assertThatThrownBy(() -> metrics.count(Metric.HAS_LEADER))
+    assertThatThrownBy(() -> metrics.counter(Metric.HAS_LEADER))
         .hasMessageContaining("cannot be counted");
-    assertThatThrownBy(() -> metrics.observe(Metric.HAS_LEADER))
+    assertThatThrownBy(() -> metrics.histogram(Metric.HAS_LEADER))
         .hasMessageContaining("cannot be observed");
-    assertThatThrownBy(() -> metrics.compute(Metric.WAL_FSYNC, () -> 1))
+    assertThatThrownBy(() -> metrics.registerCallback(Metric.WAL_FSYNC, () -> 1))
         .hasMessageContaining("cannot be computed");
   }
 

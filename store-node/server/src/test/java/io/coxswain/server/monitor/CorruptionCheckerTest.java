@@ -229,12 +229,12 @@ class CorruptionCheckerTest {
     }
 
     @Override
-    public CompletableFuture<Optional<TimeToLive>> inspect(long leader, long leaseId) {
+    public CompletableFuture<Optional<TimeToLive>> timeToLive(long leader, long leaseId) {
       throw new UnsupportedOperationException();
     }
 
     @Override
-    public void ask(
+    public void forward(
         long leader,
         Change change,
         OptionalLong expectedIndex,

@@ -306,10 +306,10 @@ class DiskSpaceMonitorTest {
 
   @Test
   void muchThatIsWrittenIsLookedAfterAtOnce() {
-    watch.wrote(MARGIN / 4);
+    watch.recordWritten(MARGIN / 4);
     assertThat(box.taken()).isEmpty();
-    watch.wrote(1);
-    watch.wrote(MARGIN);
+    watch.recordWritten(1);
+    watch.recordWritten(MARGIN);
     assertThat(box.taken()).containsExactly(new DiskSpaceMonitor.Event.Look());
   }
 

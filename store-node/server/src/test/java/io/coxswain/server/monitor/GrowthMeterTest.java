@@ -34,7 +34,7 @@ class GrowthMeterTest {
   /// Looks twice a minute.
   private void run(int minutes, LongUnaryOperator size) {
     for (int half = 0; half < 2 * minutes; half++) {
-      meter.note(clock.nanoTime(), size.applyAsLong(half / 2));
+      meter.sample(clock.nanoTime(), size.applyAsLong(half / 2));
       clock.advanceSeconds(30);
     }
   }

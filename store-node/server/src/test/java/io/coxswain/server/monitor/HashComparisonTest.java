@@ -17,7 +17,7 @@ class HashComparisonTest {
   @Test
   void equalHashesAccuseNobody() {
     HashComparison all = new HashComparison(3, Map.of(1L, RIGHT, 2L, AHEAD, 3L, RIGHT));
-    assertThat(all.culprits()).isEmpty();
+    assertThat(all.corruptMembers()).isEmpty();
     assertThat(all.isComplete()).isTrue();
     assertThat(all.differs(1)).isFalse();
   }
@@ -25,29 +25,29 @@ class HashComparisonTest {
   @Test
   void whoDiffersFromAMajorityIsWrongWhoeverAsked() {
     HashComparison two = new HashComparison(3, Map.of(1L, WRONG, 2L, RIGHT, 3L, RIGHT));
-    assertThat(two.culprits()).containsExactly(1L);
+    assertThat(two.corruptMembers()).containsExactly(1L);
     assertThat(two.differs(2)).isTrue();
     assertThat(
             new HashComparison(
                     5, Map.of(1L, RIGHT, 2L, WRONG, 3L, RIGHT, 4L, OTHERWISE_WRONG, 5L, RIGHT))
-                .culprits())
+                .corruptMembers())
         .containsExactly(2L, 4L);
   }
 
   @Test
   void withoutAMajorityOfAllMembersNobodyIsNamed() {
-    assertThat(new HashComparison(2, Map.of(1L, RIGHT, 2L, WRONG)).culprits())
-        .containsExactly(HashComparison.ANYBODY);
-    assertThat(new HashComparison(3, Map.of(1L, RIGHT, 2L, WRONG)).culprits())
+    assertThat(new HashComparison(2, Map.of(1L, RIGHT, 2L, WRONG)).corruptMembers())
+        .containsExactly(HashComparison.WHOLE_CLUSTER);
+    assertThat(new HashComparison(3, Map.of(1L, RIGHT, 2L, WRONG)).corruptMembers())
         .as("the third did not answer")
-        .containsExactly(HashComparison.ANYBODY);
+        .containsExactly(HashComparison.WHOLE_CLUSTER);
   }
 
   @Test
   void whatWasTakenOtherwiseProvesNothing() {
     HashComparison mixed =
         new HashComparison(3, Map.of(1L, RIGHT, 2L, RIGHT, 3L, COMPACTED_FURTHER));
-    assertThat(mixed.culprits()).isEmpty();
+    assertThat(mixed.corruptMembers()).isEmpty();
     assertThat(mixed.isComplete()).as("it is compared again").isFalse();
     assertThat(new HashComparison(3, Map.of(1L, RIGHT, 2L, RIGHT)).isComplete()).isFalse();
     assertThat(mixed.differs(3)).isFalse();

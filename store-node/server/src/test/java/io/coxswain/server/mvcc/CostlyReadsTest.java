@@ -107,10 +107,11 @@ class CostlyReadsTest {
     RangeQuery values = RangeQuery.ofRange(ZERO, ZERO);
     RangeQuery revisions =
         new RangeQuery(ZERO, ZERO, 0, 0, Order.NONE, Target.KEY, true, false, Filters.NONE);
-    long ofRevisions = member.kv().visitNanos(revisions, Long.MAX_VALUE);
+    long ofRevisions = member.kv().estimateVisitNanos(revisions, Long.MAX_VALUE);
     assertThat(ofRevisions).isPositive().isLessThan(ReadCost.TXN_NANOS);
-    assertThat(member.kv().visitNanos(values, Long.MAX_VALUE)).isGreaterThan(ReadCost.TXN_NANOS);
-    assertThat(member.kv().visitNanos(values, ofRevisions))
+    assertThat(member.kv().estimateVisitNanos(values, Long.MAX_VALUE))
+        .isGreaterThan(ReadCost.TXN_NANOS);
+    assertThat(member.kv().estimateVisitNanos(values, ofRevisions))
         .as("stops when it is more than that")
         .isBetween(ofRevisions, 2 * ofRevisions);
   }

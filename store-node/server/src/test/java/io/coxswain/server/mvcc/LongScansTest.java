@@ -82,13 +82,13 @@ class LongScansTest {
   void aCompactionBypassesTheCache() {
     member.compact(member.kv().currentRevision());
     member.sweep(2 * KEYS);
-    assertThat(member.kv().isSwept()).isTrue();
+    assertThat(member.kv().isCompactionFinished()).isTrue();
     assertThat(stores.memoryBytes()).isLessThan(cacheBytesMax);
   }
 
   @Test
   void loadingTheKeyIndexBypassesTheCache() throws IOException {
-    assertThat(MvccStore.open(member.state()).keys()).isEqualTo(KEYS);
+    assertThat(MvccStore.open(member.state()).keyCount()).isEqualTo(KEYS);
     assertThat(stores.memoryBytes()).isLessThan(cacheBytesMax);
   }
 

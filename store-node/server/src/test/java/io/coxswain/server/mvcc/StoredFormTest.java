@@ -50,13 +50,13 @@ class StoredFormTest {
           .isEqualTo(Integer.signum(expected));
       assertThat(IndexKey.keyOf(encoded)).isEqualTo(key);
       assertThat(IndexKey.revisionOf(encoded)).isEqualTo(revision);
-      assertThat(IndexKey.belongsTo(encoded, IndexKey.firstOf(key))).isTrue();
-      assertThat(IndexKey.belongsTo(encoded, IndexKey.firstOf(other)))
+      assertThat(IndexKey.belongsTo(encoded, IndexKey.lowerBound(key))).isTrue();
+      assertThat(IndexKey.belongsTo(encoded, IndexKey.lowerBound(other)))
           .isEqualTo(Arrays.equals(key, other));
-      assertThat(Arrays.compareUnsigned(IndexKey.firstOf(key), encoded)).isNegative();
-      assertThat(Arrays.compareUnsigned(encoded, IndexKey.behind(key))).isNegative();
+      assertThat(Arrays.compareUnsigned(IndexKey.lowerBound(key), encoded)).isNegative();
+      assertThat(Arrays.compareUnsigned(encoded, IndexKey.upperBound(key))).isNegative();
       if (byKey < 0) {
-        assertThat(Arrays.compareUnsigned(IndexKey.behind(key), IndexKey.firstOf(other)))
+        assertThat(Arrays.compareUnsigned(IndexKey.upperBound(key), IndexKey.lowerBound(other)))
             .isNegative();
       }
     }
@@ -93,16 +93,16 @@ class StoredFormTest {
   void countersSurvive() {
     Counters counters = new Counters(9, -1, new Revision(4, 2), 1L << 40, 77, 0);
     assertThat(Counters.decode(counters.encode())).isEqualTo(counters);
-    assertThat(Counters.decode(Counters.FRESH.encode())).isEqualTo(Counters.FRESH);
+    assertThat(Counters.decode(Counters.INITIAL.encode())).isEqualTo(Counters.INITIAL);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 127, 128, 16_383, 16_384, Long.MAX_VALUE, -1, Long.MIN_VALUE})
   void numbersOfAnySizePack(long number) {
-    byte[] packed = new Varints(1).number(number).number(3).toBytes();
+    byte[] packed = new Varints(1).writeLong(number).writeLong(3).toBytes();
     Varints.Reader in = new Varints.Reader(packed, 0);
-    assertThat(in.number()).isEqualTo(number);
-    assertThat(in.number()).isEqualTo(3);
+    assertThat(in.readLong()).isEqualTo(number);
+    assertThat(in.readLong()).isEqualTo(3);
     assertThat(in.position()).isEqualTo(packed.length);
   }
 

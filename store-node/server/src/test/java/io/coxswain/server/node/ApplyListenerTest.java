@@ -72,10 +72,10 @@ class ApplyListenerTest {
   /// A member that is alone.
   private static final class NoPeers implements PeerLinks {
     @Override
-    public void settling(boolean settling) {}
+    public void setSettling(boolean settling) {}
 
     @Override
-    public Map<Long, LinkFigures> figures() {
+    public Map<Long, LinkFigures> linkStats() {
       return Map.of();
     }
 
@@ -83,7 +83,7 @@ class ApplyListenerTest {
     public void send(Message message) {}
 
     @Override
-    public void read() {}
+    public void drainIncoming() {}
 
     @Override
     public void sendSnapshot(Ready.SnapshotRequest request) {}
@@ -97,7 +97,7 @@ class ApplyListenerTest {
     public void update(MemberList members) {}
 
     @Override
-    public Set<Long> longConnected() {
+    public Set<Long> stablyConnectedPeers() {
       return Set.of();
     }
 
@@ -112,7 +112,7 @@ class ApplyListenerTest {
     }
 
     @Override
-    public PeerCalls asked() {
+    public PeerCalls calls() {
       throw new UnsupportedOperationException("nobody is there to be asked");
     }
   }

@@ -76,10 +76,10 @@ class DataDirectoryRulesTest {
 
   @Test
   void aStateWithoutItsLogIsRefused() throws IOException {
-    new StateDirectory(disk).current(0);
+    new StateDirectory(disk).recoverCurrent(0);
     NewCluster genesis = NewCluster.of(config.bootstrap().cluster(), "tok");
 
-    assertThatThrownBy(() -> new WalBootstrap(disk).bear(genesis, genesis.idOf("a")))
+    assertThatThrownBy(() -> new WalBootstrap(disk).bootstrap(genesis, genesis.idOf("a")))
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("DATA_MISSING");
     assertThatThrownBy(
@@ -101,10 +101,11 @@ class DataDirectoryRulesTest {
             ClusterLevel.INITIAL);
 
     assertThatThrownBy(() ->
-            StartupChecks.lostState(empty, new LogSnapshot(INSTALLED, 2, List.of(1L), List.of())))
+            StartupChecks.requireStateReachesWal(
+                empty, new LogSnapshot(INSTALLED, 2, List.of(1L), List.of())))
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("DATA_MISSING");
-    StartupChecks.lostState(empty, LogSnapshot.BIRTH);
+    StartupChecks.requireStateReachesWal(empty, LogSnapshot.INITIAL);
   }
 
   @Test
@@ -181,22 +182,22 @@ class DataDirectoryRulesTest {
             .build();
     RecallReply other = one.toBuilder().setClusterId(0xb).setMembershipIndex(9).build();
 
-    assertThatThrownBy(() -> RemotePeers.newest(List.of(one, other)))
+    assertThatThrownBy(() -> RemotePeers.newestCluster(List.of(one, other)))
         .isInstanceOf(ConfigRefused.class)
         .hasMessageContaining("more than one cluster: a, b");
-    assertThat(RemotePeers.newest(List.of(one, one)).orElseThrow().id()).isEqualTo(0xa);
-    assertThat(RemotePeers.newest(List.of())).isEmpty();
+    assertThat(RemotePeers.newestCluster(List.of(one, one)).orElseThrow().id()).isEqualTo(0xa);
+    assertThat(RemotePeers.newestCluster(List.of())).isEmpty();
   }
 
   /// The log notes it, then the pointer is switched: between the two the power may go.
   @Test
   void anInstallationThatTheLogHasNotedIsFinishedAtTheNextStart() throws IOException {
     StateDirectory home = new StateDirectory(disk);
-    String before = home.current(0);
+    String before = home.recoverCurrent(0);
     arrived(home);
     disk.crash();
 
-    assertThat(new StateDirectory(disk).current(INSTALLED))
+    assertThat(new StateDirectory(disk).recoverCurrent(INSTALLED))
         .isEqualTo(home.directoryOf(INSTALLED))
         .isNotEqualTo(before);
     assertThat(disk.exists(before)).isFalse();
@@ -205,17 +206,17 @@ class DataDirectoryRulesTest {
   @Test
   void anInstallationThatTheLogHasNotNotedIsDiscarded() throws IOException {
     StateDirectory home = new StateDirectory(disk);
-    String before = home.current(0);
+    String before = home.recoverCurrent(0);
     arrived(home);
     disk.crash();
 
-    assertThat(new StateDirectory(disk).current(0)).isEqualTo(before);
+    assertThat(new StateDirectory(disk).recoverCurrent(0)).isEqualTo(before);
     assertThat(disk.exists(home.directoryOf(INSTALLED))).isFalse();
   }
 
   /// A snapshot is there, complete and on disk.
   private void arrived(StateDirectory home) throws IOException {
-    DirectoryIds.prepare(disk);
+    DirectoryIds.createMemberDirectory(disk);
     disk.createDirectories("member/incoming");
     try (Disk.File file = disk.create("member/incoming/f")) {
       file.sync();
@@ -228,7 +229,7 @@ class DataDirectoryRulesTest {
   @Test
   void theLogIsHeldForAFollowerOnlyWithinItsLimits() throws IOException {
     try (AppliedState state = state()) {
-      long needed = state.standing().index() - 10;
+      long needed = state.appliedMetadata().index() - 10;
       assertThat(heldAfter(state, needed, 10)).isEqualTo(needed);
       assertThat(heldAfter(state, needed, 9)).isEqualTo(Long.MAX_VALUE);
     }
@@ -241,7 +242,7 @@ class DataDirectoryRulesTest {
             state,
             new StateFlusher.Retention(1, () -> needed, entriesMax),
             new RecordedMailbox<>(asked))
-        .on(new StateFlusher.Task.Flush(state.standing()));
+        .on(new StateFlusher.Task.Flush(state.appliedMetadata()));
     return ((LogCommand.Release) asked.getFirst()).heldAfter();
   }
 
@@ -255,16 +256,16 @@ class DataDirectoryRulesTest {
               state,
               new StateFlusher.Retention(1, () -> Long.MAX_VALUE, 0),
               new RecordedMailbox<>(asked));
-      flusher.on(new StateFlusher.Task.Flush(state.standing()));
+      flusher.on(new StateFlusher.Task.Flush(state.appliedMetadata()));
       assertThat(asked).hasSize(1);
 
       disk.trouble().limitFreeBytes(900);
-      flusher.on(new StateFlusher.Task.Flush(state.standing()));
+      flusher.on(new StateFlusher.Task.Flush(state.appliedMetadata()));
       assertThat(asked).as("what doesn't fit is not tried").hasSize(1);
       disk.trouble().limitFreeBytes(1 << 20);
 
       disk.trouble().failSyncsAfter(0);
-      assertThatThrownBy(() -> flusher.on(new StateFlusher.Task.Flush(state.standing())))
+      assertThatThrownBy(() -> flusher.on(new StateFlusher.Task.Flush(state.appliedMetadata())))
           .isInstanceOf(StoreFault.class)
           .hasMessageContaining("STATE_WRITE_FAILED");
       assertThat(asked).hasSize(1);
@@ -305,14 +306,14 @@ class DataDirectoryRulesTest {
     WatchFeed nobody =
         new WatchFeed() {
           @Override
-          public void applied(List<AppliedRevision> revisions) {}
+          public void onApplied(List<AppliedRevision> revisions) {}
 
           @Override
-          public void restarted(long revision) {}
+          public void restartAt(long revision) {}
         };
     return new AppliedState(
         stores,
-        new StateDirectory(disk).current(0),
+        new StateDirectory(disk).recoverCurrent(0),
         new ReplicatedState.Neighbours(
             new LeaseStore(() -> {}, MemoryPlan.DEFAULT), nobody, WorkObserver.NONE, Callers.ALL),
         MemberCore.configuredTiming(config.timing()),

@@ -354,6 +354,6 @@ class HostileClientsIT {
   }
 
   private long taken(Share share) {
-    return member.node().memory().taken(share);
+    return member.node().memory().used(share);
   }
 }

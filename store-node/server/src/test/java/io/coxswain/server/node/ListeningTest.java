@@ -34,7 +34,7 @@ class ListeningTest {
   }
 
   private static void open(URI url, String flag) {
-    Listening.onAll(
+    Listening.openAll(
         List.of(url),
         flag,
         Optional.empty(),

@@ -254,7 +254,8 @@ class DialBackTest {
         CallerSocket.Origin.of(
             new InetSocketAddress(InetAddress.ofLiteral(remote), 40_000),
             new InetSocketAddress(InetAddress.ofLiteral("10.0.0.1"), 2380));
-    assertThat(origin.behindSidecar(HexFormat.of().parseHex(stated)).isPresent()).isEqualTo(counts);
+    assertThat(origin.addressBehindSidecar(HexFormat.of().parseHex(stated)).isPresent())
+        .isEqualTo(counts);
   }
 
   @ParameterizedTest

@@ -56,7 +56,7 @@ class DialerTest {
             Optional.of(contexts));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))
-            .sslContext(contexts.accepting("127.0.0.1"))
+            .sslContext(contexts.serverContext("127.0.0.1"))
             .build()
             .start();
   }

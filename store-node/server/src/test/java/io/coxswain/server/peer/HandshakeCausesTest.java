@@ -130,7 +130,7 @@ class HandshakeCausesTest {
     Server server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                GrpcConnection.negotiatedBy(grpc -> security.before(grpc.grpcHandler())))
+                GrpcConnection.negotiatedBy(grpc -> security.firstHandler(grpc.grpcHandler())))
             .build()
             .start();
     servers.add(server);

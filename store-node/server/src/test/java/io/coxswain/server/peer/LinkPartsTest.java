@@ -23,11 +23,11 @@ class LinkPartsTest {
         new RedialDelay(Duration.ofMillis(20), Duration.ofSeconds(1), new SeededRandomness(1));
     long whole = Duration.ofMillis(20).toNanos();
     for (int i = 0; i < 20; i++) {
-      assertThat(backoff.failed()).isBetween(whole / 2, whole);
+      assertThat(backoff.nextDelayNanos()).isBetween(whole / 2, whole);
       whole = Math.min(2 * whole, Duration.ofSeconds(1).toNanos());
     }
-    backoff.succeeded();
-    assertThat(backoff.failed()).isLessThanOrEqualTo(Duration.ofMillis(20).toNanos());
+    backoff.reset();
+    assertThat(backoff.nextDelayNanos()).isLessThanOrEqualTo(Duration.ofMillis(20).toNanos());
   }
 
   @Test
@@ -56,15 +56,15 @@ class LinkPartsTest {
   @Test
   void roundTripsAreSmoothedAsInRfc6298() {
     RoundTrips trips = new RoundTrips(new StillClock());
-    trips.answered(0, 8000, false);
+    trips.recordEcho(0, 8000, false);
     assertThat(trips.meanNanos()).isEqualTo(8000);
     assertThat(trips.variationNanos()).isEqualTo(4000);
-    trips.answered(0, 16_000, false);
+    trips.recordEcho(0, 16_000, false);
     assertThat(trips.meanNanos()).isEqualTo(9000);
     assertThat(trips.variationNanos()).isEqualTo(5000);
-    trips.lost(0, 2);
+    trips.recordLosses(0, 2);
     assertThat(trips.telemetry(0).getLoss()).isZero();
-    trips.lost(0, 1);
+    trips.recordLosses(0, 1);
     assertThat(trips.telemetry(0).getLoss()).isEqualTo(0.6);
     assertThat(trips.telemetry(3 * RoundTrips.WINDOW.toNanos()).getLoss()).isZero();
   }
@@ -73,22 +73,22 @@ class LinkPartsTest {
   void theFirstAnswersOfAProcessCountInNoPercentile() {
     Duration warmUp = Duration.ofSeconds(15);
     LinkMeter meter = new LinkMeter(2, new StillClock(), LinkObserver.NONE, warmUp);
-    meter.up(0, 71);
-    meter.answered(warmUp.toNanos() - 1, 900_000_000, false);
+    meter.markUp(0, 71);
+    meter.recordEcho(warmUp.toNanos() - 1, 900_000_000, false);
     assertThat(meter.figures().samples()).isZero();
     assertThat(meter.figures().rttMeanNanos()).isEqualTo(900_000_000);
 
     for (int i = 0; i < 40; i++) {
-      meter.answered(warmUp.toNanos() + i, 1_000_000, false);
+      meter.recordEcho(warmUp.toNanos() + i, 1_000_000, false);
     }
-    meter.up(warmUp.toNanos() + 40, 71);
-    meter.answered(warmUp.toNanos() + 40, 1_000_000, false);
+    meter.markUp(warmUp.toNanos() + 40, 71);
+    meter.recordEcho(warmUp.toNanos() + 40, 1_000_000, false);
     assertThat(meter.figures().samples()).as("a reconnect makes nobody cold").isEqualTo(41);
     assertThat(meter.figures().rttP999Nanos()).isBetween(900_000L, 1_100_000L);
     assertThat(meter.figures().rttMeanNanos()).isLessThan(5_000_000);
 
-    meter.up(warmUp.toNanos() + 41, 72);
-    meter.answered(warmUp.toNanos() + 42, 900_000_000, false);
+    meter.markUp(warmUp.toNanos() + 41, 72);
+    meter.recordEcho(warmUp.toNanos() + 42, 900_000_000, false);
     assertThat(meter.figures().samples()).as("a new process does").isEqualTo(41);
   }
 
@@ -100,14 +100,14 @@ class LinkPartsTest {
       now += 500_000_000;
       boolean settling = i < 40;
       long path = i >= 80 && i < 140 ? 230_000_000 : 1_000_000;
-      meter.answered(now, settling && i % 2 == 0 ? 1_700_000_000 : path, settling);
-      meter.retransmitted(now, settling ? 1 : 0);
+      meter.recordEcho(now, settling && i % 2 == 0 ? 1_700_000_000 : path, settling);
+      meter.recordRetransmissions(now, settling ? 1 : 0);
     }
     assertThat(meter.figures().telemetry().getDelays().getCount()).isZero();
     assertThat(meter.figures().loss()).isZero();
 
-    meter.answered(now, 601_000_000, false);
-    meter.answered(now, 1_000_000, false);
+    meter.recordEcho(now, 601_000_000, false);
+    meter.recordEcho(now, 1_000_000, false);
     assertThat(meter.figures().telemetry().getDelays().getLongestMillis()).isEqualTo(600);
   }
 
@@ -119,8 +119,8 @@ class LinkPartsTest {
     for (int i = 0; i < 100; i++) {
       now += 500_000_000;
       long pathMicros = i < 40 ? 100 : 160_000;
-      trips.inspected(now, new TcpInfo(pathMicros, 0, 100, 0, false, 0, 0), true);
-      trips.answered(now, 1000 * pathMicros + (i % 3 == 0 ? 400_000_000 : 0), false);
+      trips.recordTcpInfo(now, new TcpInfo(pathMicros, 0, 100, 0, false, 0, 0), true);
+      trips.recordEcho(now, 1000 * pathMicros + (i % 3 == 0 ? 400_000_000 : 0), false);
       assertThat(trips.telemetry(now).getTcpDelays().getRecurringMillis()).isZero();
     }
     assertThat(trips.telemetry(now).getRoundTripMillis()).isEqualTo(160);

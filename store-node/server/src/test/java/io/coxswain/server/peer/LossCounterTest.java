@@ -19,39 +19,39 @@ class LossCounterTest {
   @Test
   void aRetransmissionIsALossOnceALaterProbeIsEchoed() {
     assertThat(inspect(10, 2, 0)).isZero();
-    counter.echoed(11);
+    counter.recordEcho(11);
     assertThat(inspect(20, 2, 0)).isEqualTo(2);
-    counter.echoed(21);
+    counter.recordEcho(21);
     assertThat(inspect(30, 2, 0)).isZero();
   }
 
   @Test
   void aRetransmissionIsNoLossIfTheDuplicateIsReportedSeveralInspectionsLater() {
     assertThat(inspect(10, 1, 0)).isZero();
-    counter.echoed(5);
+    counter.recordEcho(5);
     assertThat(inspect(20, 1, 0)).isZero();
     assertThat(inspect(30, 1, 0)).isZero();
-    counter.echoed(31);
+    counter.recordEcho(31);
     assertThat(inspect(40, 1, 1)).isZero();
   }
 
   @Test
   void aNewRetransmissionDoesNotConfirmAnEarlierOneThatWasADuplicate() {
     assertThat(inspect(10, 1, 0)).isZero();
-    counter.echoed(11);
+    counter.recordEcho(11);
     assertThat(inspect(20, 2, 1)).isZero();
-    counter.echoed(21);
+    counter.recordEcho(21);
     assertThat(inspect(30, 2, 2)).isZero();
   }
 
   @Test
   void aLossAmongDuplicatesIsCountedOnce() {
     assertThat(inspect(10, 1, 0)).isZero();
-    counter.echoed(11);
+    counter.recordEcho(11);
     assertThat(inspect(20, 2, 1)).isZero();
-    counter.echoed(21);
+    counter.recordEcho(21);
     assertThat(inspect(30, 2, 1)).isEqualTo(1);
-    counter.echoed(31);
+    counter.recordEcho(31);
     assertThat(inspect(40, 2, 1)).isZero();
   }
 
@@ -59,7 +59,7 @@ class LossCounterTest {
   void skippedRetransmissionsAreNotCounted() {
     counter.skip(kernel(5, 1));
     assertThat(inspect(10, 6, 1)).isZero();
-    counter.echoed(11);
+    counter.recordEcho(11);
     assertThat(inspect(20, 6, 1)).isEqualTo(1);
   }
 }

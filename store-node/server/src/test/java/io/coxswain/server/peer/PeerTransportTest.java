@@ -80,10 +80,10 @@ class PeerTransportTest {
     PeerUnderTest two = member(2, 22);
     one.connectTo(two);
     two.connectTo(one);
-    two.transport.settling(true);
+    two.transport.setSettling(true);
     assertThat(one.awaitFigures(2, link -> link.telemetry().getPeerSettling()).connected())
         .isFalse();
-    two.transport.settling(false);
+    two.transport.setSettling(false);
     one.awaitFigures(2, link -> !link.telemetry().getPeerSettling());
   }
 

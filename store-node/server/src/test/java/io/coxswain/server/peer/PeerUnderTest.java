@@ -176,7 +176,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   LinkFigures figures(long peer) {
-    return requireNonNull(transport.figures().get(peer));
+    return requireNonNull(transport.linkStats().get(peer));
   }
 
   /// Looks until the figures of the link are so.
@@ -243,7 +243,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   @Override
-  public void onRemembered(long peer, AppliedProgress progress) {
+  public void onOwnProgressReported(long peer, AppliedProgress progress) {
     remembered = progress;
   }
 
@@ -258,7 +258,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   @Override
-  public boolean hasForgotten(long memberId) {
+  public boolean revealsDataLoss(long memberId) {
     return memberId == forgotten;
   }
 

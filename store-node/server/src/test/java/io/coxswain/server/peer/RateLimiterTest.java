@@ -12,7 +12,7 @@ class RateLimiterTest {
   void eachPieceWaitsUntilTheOneBeforeCouldHavePassed() {
     RateLimiter pace = new RateLimiter(1000, START);
     assertThat(pace.isDue(START)).isTrue();
-    pace.took(500, START);
+    pace.recordSent(500, START);
     assertThat(pace.dueAtNanos()).isEqualTo(START + SECOND / 2);
     assertThat(pace.isDue(START + SECOND / 2 - 1)).isFalse();
     assertThat(pace.isDue(START + SECOND / 2)).isTrue();
@@ -21,16 +21,16 @@ class RateLimiterTest {
   @Test
   void aLateTimerIsMadeUpForAndALongPauseIsNot() {
     RateLimiter pace = new RateLimiter(1000, START);
-    pace.took(1000, START + 10_000_000);
+    pace.recordSent(1000, START + 10_000_000);
     assertThat(pace.dueAtNanos()).isEqualTo(START + SECOND);
-    pace.took(1000, START + 60 * SECOND);
+    pace.recordSent(1000, START + 60 * SECOND);
     assertThat(pace.dueAtNanos()).isEqualTo(START + 61 * SECOND - 20_000_000);
   }
 
   @Test
   void withoutARateEverythingIsDue() {
     RateLimiter pace = new RateLimiter(0, START);
-    pace.took(Integer.MAX_VALUE, START);
+    pace.recordSent(Integer.MAX_VALUE, START);
     assertThat(pace.isDue(START)).isTrue();
   }
 }

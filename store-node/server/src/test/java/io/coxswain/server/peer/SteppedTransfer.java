@@ -44,7 +44,7 @@ public final class SteppedTransfer {
       return false;
     }
     var chunk = departing.next(bytesMax);
-    arriving.take(chunk);
+    arriving.write(chunk);
     sentBytes += chunk.getData().size();
     return true;
   }

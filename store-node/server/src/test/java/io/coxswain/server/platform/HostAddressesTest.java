@@ -11,7 +11,7 @@ class HostAddressesTest {
   /// A machine without a network has none; one with a network must not take another's, or its loopback.
   @Test
   void theMachinesAddressIsOneThatOthersCanDial() throws Exception {
-    Optional<String> own = HostAddresses.ofThisMachine();
+    Optional<String> own = HostAddresses.defaultRouteAddress();
 
     if (own.isPresent()) {
       InetAddress address = InetAddress.getByName(own.get());
@@ -22,7 +22,7 @@ class HostAddressesTest {
 
   @Test
   void aNameThatNobodyHasLeadsNowhere() {
-    assertThat(HostAddresses.of("127.0.0.1")).contains("127.0.0.1");
-    assertThat(HostAddresses.of("nobody.invalid")).isEmpty();
+    assertThat(HostAddresses.resolve("127.0.0.1")).contains("127.0.0.1");
+    assertThat(HostAddresses.resolve("nobody.invalid")).isEmpty();
   }
 }

@@ -42,7 +42,7 @@ public final class EmbeddedMember implements AutoCloseable {
               throw new AssertionError("nobody removes this member");
             });
     member.awaitReady();
-    member.bindProcess();
+    member.bindProcessMetrics();
     return new EmbeddedMember(member, urls.client());
   }
 

@@ -47,12 +47,12 @@ class UnixSocketsIT {
   @Test
   void neitherAFileNorTheSocketOfAnotherProgramIsTakenOver() throws IOException {
     Path file = Files.writeString(directory.resolve("notes"), "mine");
-    assertThatThrownBy(() -> Sockets.vacantUnixSocket(file.toString()))
+    assertThatThrownBy(() -> Sockets.unusedUnixSocket(file.toString()))
         .hasMessageContaining("is not a socket");
-    assertThatThrownBy(() -> Sockets.vacantUnixSocket(directory + "/none/a"))
+    assertThatThrownBy(() -> Sockets.unusedUnixSocket(directory + "/none/a"))
         .hasMessageContaining("directory");
     try (ServerSocketChannel _ = listenOn("taken")) {
-      assertThatThrownBy(() -> Sockets.vacantUnixSocket(directory + "/taken"))
+      assertThatThrownBy(() -> Sockets.unusedUnixSocket(directory + "/taken"))
           .hasMessageContaining("in use");
     }
   }

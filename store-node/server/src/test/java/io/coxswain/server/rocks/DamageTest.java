@@ -73,7 +73,7 @@ class DamageTest {
     RocksDBException once =
         new RocksDBException(new Status(Status.Code.Corruption, Status.SubCode.None, "checksum"));
 
-    assertThat(((RocksStateStore) store).readAgain("read", once, () -> "value")).isEqualTo("value");
+    assertThat(((RocksStateStore) store).retryRead("read", once, () -> "value")).isEqualTo("value");
     assertThat(stores.damage()).isEmpty();
   }
 

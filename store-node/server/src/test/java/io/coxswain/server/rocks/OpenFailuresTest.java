@@ -91,7 +91,7 @@ class OpenFailuresTest {
     AtomicInteger reads = new AtomicInteger();
 
     int succeeded =
-        OpenFailures.attempt(
+        OpenFailures.retryOnCorruption(
             "open",
             root,
             () -> {

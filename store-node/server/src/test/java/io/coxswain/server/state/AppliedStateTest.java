@@ -38,7 +38,7 @@ class AppliedStateTest {
     WatchFeed watchers =
         new Unwatched() {
           @Override
-          public void restarted(long revision) {
+          public void restartAt(long revision) {
             during.add(state.get().isReplacing());
           }
         };
@@ -85,10 +85,10 @@ class AppliedStateTest {
 
   private static class Unwatched implements WatchFeed {
     @Override
-    public void applied(List<AppliedRevision> revisions) {}
+    public void onApplied(List<AppliedRevision> revisions) {}
 
     @Override
-    public void restarted(long revision) {}
+    public void restartAt(long revision) {}
   }
 
   private static AppliedState state(StateStore.Opener stores, WatchFeed watchers) {

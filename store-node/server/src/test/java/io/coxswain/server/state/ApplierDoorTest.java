@@ -17,7 +17,7 @@ class ApplierDoorTest {
   @Test
   void readsOfWhatIsAppliedAreLetGoAtOnce() {
     CompletableFuture<Void> reader = new CompletableFuture<>();
-    assertThat(door.take(new ApplierEvent.Serve(APPLIED, List.of(reader)))).isTrue();
+    assertThat(door.offer(new ApplierEvent.Serve(APPLIED, List.of(reader)))).isTrue();
     assertThat(reader).isCompleted();
     assertThat(applier.size()).isZero();
   }
@@ -25,7 +25,7 @@ class ApplierDoorTest {
   @Test
   void readsOfWhatIsNotAppliedWaitForTheApplier() {
     CompletableFuture<Void> reader = new CompletableFuture<>();
-    assertThat(door.take(new ApplierEvent.Serve(APPLIED + 1, List.of(reader)))).isTrue();
+    assertThat(door.offer(new ApplierEvent.Serve(APPLIED + 1, List.of(reader)))).isTrue();
     assertThat(reader).isNotDone();
     assertThat(applier.size()).isEqualTo(1);
   }

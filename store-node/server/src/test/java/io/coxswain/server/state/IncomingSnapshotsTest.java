@@ -36,7 +36,7 @@ class IncomingSnapshotsTest {
     StateDirectory home = new StateDirectory(disk);
     List<Runnable> passedOn = new ArrayList<>();
 
-    new IncomingSnapshots(home, _ -> {}).take(AT_100, RECEIVED, applied, passedOn::add);
+    new IncomingSnapshots(home, _ -> {}).accept(AT_100, RECEIVED, applied, passedOn::add);
 
     assertThat(disk.exists(home.directoryOf(100))).isEqualTo(kept);
     assertThat(disk.exists(RECEIVED)).isFalse();
@@ -53,7 +53,7 @@ class IncomingSnapshotsTest {
     List<Runnable> discards = new ArrayList<>();
     for (int i = 0; i < offers; i++) {
       disk.createDirectories(RECEIVED);
-      snapshots.take(AT_100, RECEIVED, 99, discards::add);
+      snapshots.accept(AT_100, RECEIVED, 99, discards::add);
     }
 
     discards.subList(0, declined).forEach(Runnable::run);
@@ -68,7 +68,7 @@ class IncomingSnapshotsTest {
     disk.createDirectories(RECEIVED);
     IncomingSnapshots snapshots = new IncomingSnapshots(new StateDirectory(disk), _ -> {});
 
-    assertThatThrownBy(() -> snapshots.take(AT_100, RECEIVED, 99, _ -> false))
+    assertThatThrownBy(() -> snapshots.accept(AT_100, RECEIVED, 99, _ -> false))
         .hasMessageContaining("overloaded");
 
     assertThat(disk.list(DataLayout.STATE)).isEmpty();
@@ -81,10 +81,10 @@ class IncomingSnapshotsTest {
     disk.createDirectories(home.directoryOf(100));
     disk.createDirectories(RECEIVED);
     List<Runnable> discards = new ArrayList<>();
-    new IncomingSnapshots(home, _ -> {}).take(AT_100, RECEIVED, 99, discards::add);
+    new IncomingSnapshots(home, _ -> {}).accept(AT_100, RECEIVED, 99, discards::add);
 
     discards.getFirst().run();
 
-    assertThat(home.holds(100)).isTrue();
+    assertThat(home.hasSnapshot(100)).isTrue();
   }
 }

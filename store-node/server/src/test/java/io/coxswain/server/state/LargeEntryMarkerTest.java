@@ -43,7 +43,8 @@ class LargeEntryMarkerTest {
   void prepare() throws IOException {
     disk.createDirectories(DataLayout.MEMBER);
     try (StateStore store = ModelStateStore.on(disk, random).open("state")) {
-      empty = ReplicatedState.standingOf(store, new Timing(0, 100_000_000, 1_000_000_000, 0));
+      empty =
+          ReplicatedState.readAppliedMetadata(store, new Timing(0, 100_000_000, 1_000_000_000, 0));
     }
     logged.start();
     logger.addAppender(logged);
@@ -132,7 +133,7 @@ class LargeEntryMarkerTest {
           private long index;
 
           @Override
-          public AppliedMetadata standing() {
+          public AppliedMetadata appliedMetadata() {
             return new AppliedMetadata(
                 index, 2, empty.conf(), empty.timing(), empty.members(), empty.features());
           }
@@ -150,7 +151,7 @@ class LargeEntryMarkerTest {
           }
 
           @Override
-          public boolean tidy() {
+          public boolean runCompactionStep() {
             return false;
           }
         },

@@ -14,22 +14,22 @@ class SnapshotPausesTest {
     int sent = 0;
     for (int second = 0; second < 3600; second++) {
       clock.advanceSeconds(1);
-      if (pauses.areOver(1)) {
+      if (pauses.allowsAttempt(1)) {
         sent++;
-        pauses.failed(1);
+        pauses.recordFailure(1);
       }
     }
     assertThat(sent).as("snapshots in an hour").isBetween(100, 130);
-    assertThat(pauses.areOver(1)).isFalse();
-    assertThat(pauses.areOver(2)).as("another member").isTrue();
-    pauses.succeeded(1);
-    assertThat(pauses.areOver(1)).isTrue();
+    assertThat(pauses.allowsAttempt(1)).isFalse();
+    assertThat(pauses.allowsAttempt(2)).as("another member").isTrue();
+    pauses.recordSuccess(1);
+    assertThat(pauses.allowsAttempt(1)).isTrue();
   }
 
   @Test
   void beginShort() {
-    pauses.failed(1);
+    pauses.recordFailure(1);
     clock.advanceNanos(SnapshotPauses.MIN.toNanos());
-    assertThat(pauses.areOver(1)).isTrue();
+    assertThat(pauses.allowsAttempt(1)).isTrue();
   }
 }

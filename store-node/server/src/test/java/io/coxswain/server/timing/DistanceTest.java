@@ -24,12 +24,12 @@ class DistanceTest {
     for (int i = 0; i < 2 * seconds; i++) {
       nowNanos += 500_000_000;
       double late = hostDelay.getAsDouble();
-      distance.echoed(nowNanos, nanos(path + late));
+      distance.recordEcho(nowNanos, nanos(path + late));
       if (kernelPath >= 0) {
         kernelMinimum = Math.min(kernelMinimum, kernelPath);
         kernelSmoothed +=
             (kernelPath + Math.min(40, path - kernelPath + late) - kernelSmoothed) / 8;
-        distance.inspected(nowNanos, nanos(kernelMinimum), nanos(kernelSmoothed));
+        distance.recordKernelRtt(nowNanos, nanos(kernelMinimum), nanos(kernelSmoothed));
       }
     }
     return distance.nanos().orElseThrow() / 1e6;
@@ -79,7 +79,7 @@ class DistanceTest {
     after(15, 1, -1, () -> 0);
     nowNanos += 30_000_000_000L;
     for (int late = 30_000; late > 0; late -= 500) {
-      distance.echoed(nowNanos, nanos(late));
+      distance.recordEcho(nowNanos, nanos(late));
     }
     assertThat(distance.nanos()).hasValue(nanos(1));
   }

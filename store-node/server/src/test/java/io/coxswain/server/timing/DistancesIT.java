@@ -65,7 +65,9 @@ class DistancesIT {
     List<LinkMeasurement> measured = new ArrayList<>();
     for (int i = 0; i < links.size(); i++) {
       for (long at = nowMillis; at < nowMillis + ROUND_MILLIS; at += PROBE_MILLIS) {
-        links.get(i).echoed(at * 1_000_000, (long) (roundTrip * 1e6 * random.nextDouble(0.8, 1.2)));
+        links
+            .get(i)
+            .recordEcho(at * 1_000_000, (long) (roundTrip * 1e6 * random.nextDouble(0.8, 1.2)));
       }
       measured.add(
           new LinkMeasurement(

@@ -82,29 +82,29 @@ class MetersTest {
   void theOldestUnsyncedBatchGrowsOldUntilItIsOnDisk() {
     DiskMeter meter = new DiskMeter(clock);
     assertThat(meter.oldestUnsyncedNanos()).isZero();
-    meter.handed(1);
+    meter.onSubmitted(1);
     clock.advanceNanos(3 * MILLI);
-    meter.handed(2);
-    meter.handed(3);
+    meter.onSubmitted(2);
+    meter.onSubmitted(3);
     clock.advanceNanos(4 * MILLI);
     assertThat(meter.oldestUnsyncedNanos()).isEqualTo(7 * MILLI);
-    meter.persisted(2);
+    meter.onPersisted(2);
     assertThat(meter.oldestUnsyncedNanos()).isEqualTo(4 * MILLI);
-    meter.persisted(3);
+    meter.onPersisted(3);
     assertThat(meter.oldestUnsyncedNanos()).isZero();
 
-    meter.synced(5 * MILLI);
+    meter.recordFsync(5 * MILLI);
     assertThat(meter.figures().maxNanos()).isEqualTo(5 * MILLI);
   }
 
   @Test
   void theFloorIsTheFastestFsyncOfADiskThatIsInUse() {
     DiskMeter meter = new DiskMeter(clock);
-    meter.synced(MILLI);
+    meter.recordFsync(MILLI);
     for (int i = 1; i <= 25; i++) {
       assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isLessThanOrEqualTo(1);
       clock.advanceSeconds(1);
-      meter.synced((400 + i) * MILLI);
+      meter.recordFsync((400 + i) * MILLI);
     }
     assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isEqualTo(401);
     clock.advanceSeconds(6);
@@ -114,11 +114,11 @@ class MetersTest {
   @Test
   void theMedianLeavesOutTheFsyncsOfASettlingMember() {
     DiskMeter meter = new DiskMeter(clock);
-    meter.settling(true);
-    IntStream.range(0, 50).forEach(_ -> meter.synced(60 * MILLI));
-    meter.settling(false);
+    meter.setSettling(true);
+    IntStream.range(0, 50).forEach(_ -> meter.recordFsync(60 * MILLI));
+    meter.setSettling(false);
     assertThat(meter.telemetry(clock.nanoTime()).getSettledMedianMillis()).isZero();
-    IntStream.range(0, 5).forEach(_ -> meter.synced(20 * MILLI));
+    IntStream.range(0, 5).forEach(_ -> meter.recordFsync(20 * MILLI));
     clock.advanceSeconds(600);
     assertThat(meter.telemetry(clock.nanoTime()).getSettledMedianMillis()).isEqualTo(20);
   }
@@ -129,15 +129,15 @@ class MetersTest {
     for (long gap : new long[] {10, 60, 110, 12, 70, 5, 200}) {
       meter.observe(gap * MILLI);
     }
-    assertThat(meter.nowNanos()).isEqualTo(200 * MILLI);
+    assertThat(meter.currentGapNanos()).isEqualTo(200 * MILLI);
     assertThat(meter.figures().samples()).isEqualTo(2);
     assertThat(meter.figures().maxNanos()).isEqualTo(110 * MILLI);
 
-    meter.ended(); // deposed: the gap that did it is a peak
+    meter.onLeadershipLost(); // deposed: the gap that did it is a peak
     assertThat(meter.figures().samples()).isEqualTo(3);
     assertThat(meter.figures().maxNanos()).isEqualTo(200 * MILLI);
-    assertThat(meter.nowNanos()).isZero();
-    meter.ended();
+    assertThat(meter.currentGapNanos()).isZero();
+    meter.onLeadershipLost();
     assertThat(meter.figures().samples()).isEqualTo(3);
   }
 }

@@ -20,7 +20,7 @@ class RunQueueMeterTest {
   private void wake(long lateMillis, long waitedMillis) {
     nowNanos += (10 + lateMillis) * MILLI;
     waitedNanos += waitedMillis * MILLI;
-    meter.woke(nowNanos, lateMillis * MILLI);
+    meter.onWakeUp(nowNanos, lateMillis * MILLI);
   }
 
   @Test
@@ -55,7 +55,7 @@ class RunQueueMeterTest {
 
   @Test
   void theStopsOfASettlingMemberDoNotCount() {
-    meter.settling(true);
+    meter.setSettling(true);
     for (int i = 0; i < 40; i++) {
       wake(990, 490);
     }
@@ -64,11 +64,11 @@ class RunQueueMeterTest {
 
   @Test
   void theWaitsOfASettlingMemberAreForgotten() {
-    meter.settling(true);
+    meter.setSettling(true);
     wake(0, 0);
     wake(300, 300);
     assertThat(meter.waits(nowNanos).orElseThrow().getCount()).isOne();
-    meter.settling(false);
+    meter.setSettling(false);
     assertThat(meter.waits(nowNanos).orElseThrow().getCount()).isZero();
   }
 
@@ -76,14 +76,14 @@ class RunQueueMeterTest {
   @ValueSource(strings = {"", "0 0 0\n", "1 many 3\n"})
   void aKernelWithoutStatisticsGivesNoEvidence(String text) {
     RunQueueMeter blind = new RunQueueMeter(_ -> text.getBytes(US_ASCII));
-    blind.woke(0, 0);
+    blind.onWakeUp(0, 0);
     assertThat(blind.waits(0)).isEmpty();
   }
 
   @Test
   void readsTheStatisticsOfThisKernel() {
     RunQueueMeter real = new RunQueueMeter(new SystemFiles());
-    real.woke(0, 0);
+    real.onWakeUp(0, 0);
     assertThat(real.waits(0)).isPresent();
   }
 }

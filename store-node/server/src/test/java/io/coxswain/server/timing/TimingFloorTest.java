@@ -30,7 +30,7 @@ class TimingFloorTest {
   void refusesWhatWasSeenNotToWork(
       long election, long pause, long contact, long roundTrip, @Nullable String because) {
     Seen seen = new Seen(p999(pause), p999(contact), roundTrip * MILLI);
-    var refusal = TimingFloor.refusal(new Timing(1, 10 * MILLI, election * MILLI, 0), seen);
+    var refusal = TimingFloor.rejectionReason(new Timing(1, 10 * MILLI, election * MILLI, 0), seen);
     if (because == null) {
       assertThat(refusal).isEmpty();
     } else {

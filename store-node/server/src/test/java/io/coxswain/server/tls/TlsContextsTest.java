@@ -77,50 +77,50 @@ class TlsContextsTest {
   @ValueSource(strings = {"RSA", "EC", "Ed25519"})
   void keysOfEveryKindAreRead(String algorithm) {
     authority.issue("own", algorithm, "m1");
-    assertThat(contexts().accepting("127.0.0.1")).isNotNull();
+    assertThat(contexts().serverContext("127.0.0.1")).isNotNull();
   }
 
   @Test
   void aChangedCertificateIsUsedForNewConnections() {
     TlsContexts contexts = contexts();
-    SslContext first = contexts.accepting("127.0.0.1");
+    SslContext first = contexts.serverContext("127.0.0.1");
     later();
-    assertThat(contexts.accepting("127.0.0.1")).as("nothing has changed").isSameAs(first);
+    assertThat(contexts.serverContext("127.0.0.1")).as("nothing has changed").isSameAs(first);
     authority.issue("own", "RSA", "m1");
     later();
-    assertThat(contexts.accepting("127.0.0.1")).isNotSameAs(first);
+    assertThat(contexts.serverContext("127.0.0.1")).isNotSameAs(first);
   }
 
   /// A certificate and its key are two files: between them a member may read one of each.
   @Test
   void halfAChangeLeavesTheLastGoodOne() throws Exception {
     TlsContexts contexts = contexts();
-    SslContext first = contexts.accepting("127.0.0.1");
+    SslContext first = contexts.serverContext("127.0.0.1");
     authority.issue("next", "EC", "m1");
     Files.copy(
         directory.resolve("next.crt"),
         directory.resolve("own.crt"),
         java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     later();
-    assertThat(contexts.accepting("127.0.0.1")).isSameAs(first);
+    assertThat(contexts.serverContext("127.0.0.1")).isSameAs(first);
     Files.copy(
         directory.resolve("next.key"),
         directory.resolve("own.key"),
         java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     later();
-    assertThat(contexts.accepting("127.0.0.1")).isNotSameAs(first);
+    assertThat(contexts.serverContext("127.0.0.1")).isNotSameAs(first);
   }
 
   /// Behind a proxy all clients share an address, and one without a certificate must not cost the others CPU permanently.
   @Test
   void aHostThatPresentedNoCertificateGetsTheJdksTlsForAWhile() {
     TlsContexts contexts = contexts();
-    contexts.incomingFailed(
+    contexts.reportIncomingFailure(
         "10.0.0.1", "10.0.0.1:1", new SSLException("PEER_DID_NOT_RETURN_A_CERTIFICATE"));
-    assertThat(contexts.accepting("10.0.0.1")).isInstanceOf(JdkSslContext.class);
-    assertThat(contexts.accepting("10.0.0.2")).isNotInstanceOf(JdkSslContext.class);
+    assertThat(contexts.serverContext("10.0.0.1")).isInstanceOf(JdkSslContext.class);
+    assertThat(contexts.serverContext("10.0.0.2")).isNotInstanceOf(JdkSslContext.class);
     now += Duration.ofMinutes(6).toNanos();
-    assertThat(contexts.accepting("10.0.0.1")).isNotInstanceOf(JdkSslContext.class);
+    assertThat(contexts.serverContext("10.0.0.1")).isNotInstanceOf(JdkSslContext.class);
   }
 
   /// Else the package lacks it, and every call costs more.
@@ -133,9 +133,9 @@ class TlsContextsTest {
   @Test
   void theExpiryOfACaEndsItsSessions() {
     TlsContexts contexts = contexts();
-    SslContext first = contexts.accepting("127.0.0.1");
+    SslContext first = contexts.serverContext("127.0.0.1");
     now += Duration.ofDays(2).toNanos();
-    assertThat(contexts.accepting("127.0.0.1")).isNotSameAs(first);
+    assertThat(contexts.serverContext("127.0.0.1")).isNotSameAs(first);
   }
 
   @ParameterizedTest

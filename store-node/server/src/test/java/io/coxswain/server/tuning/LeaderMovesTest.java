@@ -52,7 +52,7 @@ class LeaderMovesTest {
         new ClusterTelemetry(
             1, true, VOTERS, Map.of(), sites, new TreeMap<>(Map.of(1L, idle, 2L, idle)));
     transfers.clear();
-    moves.consider(
+    moves.maybeTransferLeadership(
         leading(term), cluster, Assessment.getDefaultInstance(), List.of(1L), atSecond * SECOND);
     return !transfers.isEmpty();
   }

@@ -15,7 +15,7 @@ class QueueMeterTest {
   private final FakeClock clock = new FakeClock();
   private final WriteScheduler scheduler = new WriteScheduler(clock, () -> false);
   private final QueueMeter meter =
-      new QueueMeter(scheduler, PendingCalls.within(1, 1 << 20).requests());
+      new QueueMeter(scheduler, PendingCalls.withLimit(1, 1 << 20).requests());
 
   private QueueTelemetry afterASecond(int queuedWrites, boolean hasLeader) {
     // The first write fills the window.

@@ -36,7 +36,7 @@ class TuningHistoryTest {
     List.of(links).forEach(own::addLinks);
     for (int i = 0; i < count; i++) {
       clock.advanceSeconds(2);
-      history.measured(own.build());
+      history.recordSample(own.build());
     }
   }
 
@@ -58,8 +58,8 @@ class TuningHistoryTest {
     meters.pauses().onDeadline();
     clock.advanceNanos(meters.pauses().nextDeadlineNanos() - clock.nanoTime() + 400 * MILLI);
     meters.pauses().onDeadline();
-    meters.disk().synced(30 * MILLI);
-    meters.disk().synced(2 * MILLI);
+    meters.disk().recordFsync(30 * MILLI);
+    meters.disk().recordFsync(2 * MILLI);
     rounds(1, link(2, 160));
     rounds(6, link(2, 1));
 
@@ -77,7 +77,7 @@ class TuningHistoryTest {
 
   @Test
   void aDiskThatHangsShowsBeforeItsFsyncEnds() {
-    meters.disk().handed(1);
+    meters.disk().onSubmitted(1);
     rounds(3);
     assertThat(history.describe().getSamples(0).getFsyncMillis()).isEqualTo(6000);
   }
@@ -92,10 +92,10 @@ class TuningHistoryTest {
 
   @Test
   void onlyTheLastHourIsKept() {
-    history.inForce(timing(1, 1000), NONE);
-    history.inForce(timing(2, 500), NONE);
+    history.recordTiming(timing(1, 1000), NONE);
+    history.recordTiming(timing(2, 500), NONE);
     rounds(2 * 1800, link(2, 1), link(3, 1));
-    history.inForce(timing(3, 300), NONE);
+    history.recordTiming(timing(3, 300), NONE);
 
     DescribeTimingHistoryResponse kept = history.describe();
     assertThat(kept.getSamplesList()).hasSize(361);
@@ -107,7 +107,7 @@ class TuningHistoryTest {
   @Test
   void frequentChangesDoNotGrowTheHistory() {
     for (int epoch = 1; epoch <= 1000; epoch++) {
-      history.inForce(timing(epoch, 1000), NONE);
+      history.recordTiming(timing(epoch, 1000), NONE);
     }
     assertThat(history.describe().getEpochsList()).hasSize(TuningHistory.EPOCHS_MAX);
     assertThat(history.describe().getEpochsList().getLast().getEpoch()).isEqualTo(1000);
@@ -115,11 +115,12 @@ class TuningHistoryTest {
 
   @Test
   void aReasonThatArrivesLateIsAddedAndThenKept() {
-    history.inForce(timing(2, 2000), NONE);
+    history.recordTiming(timing(2, 2000), NONE);
     clock.advanceSeconds(2);
-    history.inForce(timing(2, 2000), proposal(2, 2000));
-    history.inForce(timing(2, 2000), proposal(2, 2000).toBuilder().setReason("rewritten").build());
-    history.inForce(timing(2, 2000), proposal(3, 4000));
+    history.recordTiming(timing(2, 2000), proposal(2, 2000));
+    history.recordTiming(
+        timing(2, 2000), proposal(2, 2000).toBuilder().setReason("rewritten").build());
+    history.recordTiming(timing(2, 2000), proposal(3, 4000));
     assertThat(history.describe().getEpochsList())
         .extracting(TimingEpoch::getAgeMillis, TimingEpoch::getReason)
         .containsExactly(tuple(2000L, "the round trip grew"));
@@ -127,8 +128,8 @@ class TuningHistoryTest {
 
   @Test
   void aManualChangeDoesNotGetTheReasonOfAProposal() {
-    history.inForce(timing(2, 700), proposal(2, 2000));
-    history.inForce(timing(3, 2000), proposal(2, 2000));
+    history.recordTiming(timing(2, 700), proposal(2, 2000));
+    history.recordTiming(timing(3, 2000), proposal(2, 2000));
     assertThat(history.describe().getEpochsList())
         .extracting(TimingEpoch::getReason)
         .containsExactly("", "");

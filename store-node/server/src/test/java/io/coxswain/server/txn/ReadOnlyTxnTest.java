@@ -92,14 +92,14 @@ class ReadOnlyTxnTest {
             .setValue(bytes("1"))
             .build();
     TxnRequest.Builder request = txn(range("a", 0)).addFailure(range("b", 0)).addCompare(condition);
-    TxnResponse response = ReadOnlyTxn.answer(kv, request.build());
+    TxnResponse response = ReadOnlyTxn.execute(kv, request.build());
     assertThat(response.getSucceeded()).isTrue();
     assertThat(response.getHeader().getRevision()).isEqualTo(3);
     assertThat(valueOf(response, 0)).isEqualTo("1");
     assertThat(response.getResponses(0).getResponseRange().getHeader().getRevision()).isEqualTo(3);
 
     put("a", "3");
-    assertThat(valueOf(ReadOnlyTxn.answer(kv, request.build()), 0)).isEqualTo("2");
+    assertThat(valueOf(ReadOnlyTxn.execute(kv, request.build()), 0)).isEqualTo("2");
   }
 
   @Test
@@ -110,7 +110,7 @@ class ReadOnlyTxnTest {
     compact(3);
     assertThat(refusal(txn(range("a", 2)))).isEqualTo(WireError.COMPACTED);
     assertThat(refusal(txn(range("a", 5)))).isEqualTo(WireError.FUTURE_REV);
-    assertThat(valueOf(ReadOnlyTxn.answer(kv, txn(range("a", 3)).build()), 0)).isEqualTo("2");
+    assertThat(valueOf(ReadOnlyTxn.execute(kv, txn(range("a", 3)).build()), 0)).isEqualTo("2");
   }
 
   @Test
@@ -120,7 +120,7 @@ class ReadOnlyTxnTest {
     Meanwhile busy = new Meanwhile();
     busy.then(() -> {});
     busy.then(() -> put("b", "2"));
-    TxnResponse response = ReadOnlyTxn.answer(busy, txn(range("a", 0), range("b", 0)).build());
+    TxnResponse response = ReadOnlyTxn.execute(busy, txn(range("a", 0), range("b", 0)).build());
     assertThat(valueOf(response, 1)).isEqualTo("1");
     assertThat(response.getHeader().getRevision()).isEqualTo(3);
   }
@@ -135,14 +135,14 @@ class ReadOnlyTxnTest {
       put("b", "2");
       compact(4);
     });
-    TxnResponse response = ReadOnlyTxn.answer(busy, txn(range("a", 0), range("b", 0)).build());
+    TxnResponse response = ReadOnlyTxn.execute(busy, txn(range("a", 0), range("b", 0)).build());
     assertThat(valueOf(response, 1)).isEqualTo("2");
     assertThat(response.getHeader().getRevision()).isEqualTo(4);
   }
 
   private WireError refusal(TxnRequest.Builder request) {
     var caught = new ArrayDeque<WireError>();
-    assertThatThrownBy(() -> ReadOnlyTxn.answer(kv, request.build()))
+    assertThatThrownBy(() -> ReadOnlyTxn.execute(kv, request.build()))
         .isInstanceOfSatisfying(RequestFailed.class, failed -> caught.add(failed.error()));
     return caught.getFirst();
   }
@@ -224,8 +224,8 @@ class ReadOnlyTxnTest {
     }
 
     @Override
-    public long visitNanos(RangeQuery query, long nanosMax) {
-      return kv.visitNanos(query, nanosMax);
+    public long estimateVisitNanos(RangeQuery query, long nanosMax) {
+      return kv.estimateVisitNanos(query, nanosMax);
     }
 
     private void happen() {

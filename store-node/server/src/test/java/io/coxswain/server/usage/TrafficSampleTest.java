@@ -12,7 +12,8 @@ class TrafficSampleTest {
   @Test
   void aClientWithCountlessPrefixesIsStillNamed() {
     for (int i = 0; i < 10_000; i++) {
-      sample.call(new TrafficSample.Client("10.0.0.1", ""), "Put", copyFromUtf8(i + "/k"), 1, 1);
+      sample.recordCall(
+          new TrafficSample.Client("10.0.0.1", ""), "Put", copyFromUtf8(i + "/k"), 1, 1);
     }
 
     assertThat(sample.rows())
@@ -24,7 +25,7 @@ class TrafficSampleTest {
   @Test
   void countlessClientsAreCountedTogether() {
     for (int i = 0; i < 10_000; i++) {
-      sample.watcher("host-" + i, copyFromUtf8("a/k"), false);
+      sample.recordWatcher("host-" + i, copyFromUtf8("a/k"), false);
     }
 
     assertThat(sample.rows()).hasSize(TrafficSample.ROWS_WITH_CLIENT_MAX + 1);

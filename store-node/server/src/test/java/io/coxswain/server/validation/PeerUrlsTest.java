@@ -27,12 +27,12 @@ class PeerUrlsTest {
         " http://a:0 "
       })
   void membersMayLiveWhereGoFindsThem(String url) {
-    assertThat(PeerUrls.checked(List.of(url))).containsExactly(url.strip());
+    assertThat(PeerUrls.validate(List.of(url))).containsExactly(url.strip());
   }
 
   @Test
   void aSchemeInCapitalsIsTheSame() {
-    assertThat(PeerUrls.checked(List.of("HTTP://A:2380"))).containsExactly("http://A:2380");
+    assertThat(PeerUrls.validate(List.of("HTTP://A:2380"))).containsExactly("http://A:2380");
   }
 
   @ParameterizedTest
@@ -50,7 +50,7 @@ class PeerUrlsTest {
         "http://a b:2380"
       })
   void othersAreRefused(String url) {
-    assertThatThrownBy(() -> PeerUrls.checked(List.of(url))).isInstanceOf(RequestFailed.class);
+    assertThatThrownBy(() -> PeerUrls.validate(List.of(url))).isInstanceOf(RequestFailed.class);
   }
 
   @Test
@@ -65,7 +65,7 @@ class PeerUrlsTest {
                   "http://u@a.b:65535",
                   "https://1.2.3.4:2");
           try {
-            PeerUrls.checked(List.of(urls.nextText())).stream()
+            PeerUrls.validate(List.of(urls.nextText())).stream()
                 .map(URI::create)
                 .filter(url -> url.getScheme().startsWith("http"))
                 .forEach(url -> assertThat(Endpoint.of(url)).as("seed %d", seed).isPresent());

@@ -49,11 +49,11 @@ class EntriesReadBackTest {
         model.put(entry.index(), entry);
       }
       committed += random.nextLong(model.lastKey() - committed + 1);
-      log.hardState(new HardState(term, 0, committed));
+      log.setHardState(new HardState(term, 0, committed));
       log.sync();
       if (committed > flushed && random.nextInt(10) == 0) {
         flushed += 1 + random.nextLong(committed - flushed);
-        log.snapshot(
+        log.appendSnapshot(
             new LogSnapshot(
                 flushed, log.read(flushed, 1).getFirst().term(), List.of(1L), List.of()));
         log.sync();

@@ -79,7 +79,7 @@ class EtcdDumpLogsIT {
   void aLogWhoseBeginningWasReleasedIsRead() throws Exception {
     WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, LogFixture.IDENTITY, SMALL_SEGMENT);
     long last = writeEveryKind(log);
-    log.snapshot(new LogSnapshot(last, 2, List.of(MEMBER), List.of(5L)));
+    log.appendSnapshot(new LogSnapshot(last, 2, List.of(MEMBER), List.of(5L)));
     log.sync();
     log.release(last);
     write(
@@ -216,7 +216,7 @@ class EtcdDumpLogsIT {
       try (Disk.File file = disk.open(DIRECTORY + "/" + name)) {
         SegmentInput input = new SegmentInput(file);
         long offset = 0;
-        while (input.at(offset) instanceof FrameStep.Framed(LogRecord record)) {
+        while (input.readFrame(offset) instanceof FrameStep.Framed(LogRecord record)) {
           records.add(describe(record));
           offset = record.end();
         }

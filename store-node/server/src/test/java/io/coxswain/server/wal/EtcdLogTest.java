@@ -46,7 +46,7 @@ class EtcdLogTest {
   void isRead() throws Exception {
     RecoveredLog log = WriteAheadLog.open(disk, DIRECTORY).recovered();
     assertThat(log.tornTail()).isEmpty();
-    assertThat(log.snapshot()).isEqualTo(LogSnapshot.BIRTH);
+    assertThat(log.snapshot()).isEqualTo(LogSnapshot.INITIAL);
     assertThat(log.hardState().term()).isEqualTo(2);
     assertThat(log.hardState().vote()).isEqualTo(log.identity().memberId());
     List<Entry> entries = log.entries().all();
@@ -70,7 +70,7 @@ class EtcdLogTest {
     String ours = DIRECTORY + "/ours";
     SegmentOutput output = new SegmentOutput(disk.create(ours), 0, 0);
     long offset = 0;
-    while (input.at(offset) instanceof FrameStep.Framed(LogRecord record)) {
+    while (input.readFrame(offset) instanceof FrameStep.Framed(LogRecord record)) {
       rewrite(record, output);
       offset = record.end();
       assertThat(output.offset()).isEqualTo(offset);
@@ -82,16 +82,16 @@ class EtcdLogTest {
   private static void rewrite(LogRecord record, SegmentOutput output) throws Exception {
     byte[] data = record.data().unwrap();
     switch (record.type()) {
-      case CRC -> output.crcRecord();
-      case METADATA, SNAPSHOT -> output.bytesRecord(record.type(), data);
+      case CRC -> output.writeCrcRecord();
+      case METADATA, SNAPSHOT -> output.writeRecord(record.type(), data);
       case STATE -> {
         var state = io.coxswain.api.raftpb.HardState.parseFrom(data);
-        output.state(new HardState(state.getTerm(), state.getVote(), state.getCommit()));
+        output.writeHardState(new HardState(state.getTerm(), state.getVote(), state.getCommit()));
       }
       case ENTRY -> {
         var entry = io.coxswain.api.raftpb.Entry.parseFrom(data);
         Payload payload = PayloadCodec.decode(entry.getType(), entry.getData().toByteArray());
-        output.entry(new Entry(entry.getTerm(), entry.getIndex(), payload));
+        output.writeEntry(new Entry(entry.getTerm(), entry.getIndex(), payload));
       }
     }
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LogCrashTest {
   private static final long SEGMENT_BYTES = 8192;
   private static final int CRASHES = 12;
-  private static final int FULL_BYTES_MAX = SegmentOutput.FILL_AHEAD_BYTES + 20_000;
+  private static final int FULL_BYTES_MAX = SegmentOutput.PREALLOCATE_BYTES + 20_000;
   private static final long PLENTY = 1L << 40;
 
   static LongStream seeds() {
@@ -39,7 +39,7 @@ class LogCrashTest {
 
   /// What a log says, as a value.
   private record Said(LogSnapshot snapshot, List<Entry> entries, HardState state) {
-    static final Said NOTHING = new Said(LogSnapshot.BIRTH, List.of(), HardState.INITIAL);
+    static final Said NOTHING = new Said(LogSnapshot.INITIAL, List.of(), HardState.INITIAL);
 
     static Said by(RecoveredLog log) {
       return new Said(log.snapshot(), log.entries().all(), log.hardState());
@@ -161,7 +161,7 @@ class LogCrashTest {
       long commit = state.commit() + random.below(first + count - state.commit());
       state = new HardState(term, term == state.term() ? state.vote() : 7, commit);
       log.append(entries);
-      log.hardState(state);
+      log.setHardState(state);
       for (Entry entry : entries) {
         possible.add(possible.getLast().append(entry));
       }
@@ -169,7 +169,7 @@ class LogCrashTest {
 
     private void vote(WriteAheadLog log) {
       state = new HardState(state.term() + 1, 1 + random.below(3), state.commit());
-      log.hardState(state);
+      log.setHardState(state);
     }
 
     private void snapshot(WriteAheadLog log) {
@@ -194,9 +194,9 @@ class LogCrashTest {
       LogSnapshot next = new LogSnapshot(index, term, List.of(1L, 2L), List.of());
       possible.add(now.snapshot(next));
       state = new HardState(state.term(), state.vote(), Math.max(state.commit(), index));
-      log.hardState(state);
+      log.setHardState(state);
       possible.add(possible.getLast().state(state));
-      log.snapshot(next);
+      log.appendSnapshot(next);
       log.sync();
       promise();
       log.release(index);

@@ -54,7 +54,7 @@ final class LogFixture {
   /// One batch, synced.
   static void write(WriteAheadLog log, HardState state, List<Entry> entries) {
     log.append(entries);
-    log.hardState(state);
+    log.setHardState(state);
     log.sync();
   }
 

@@ -71,9 +71,9 @@ public final class LogRecordsTarget implements FuzzTarget {
         byte[] data = new byte[Math.min(records.getShort() & 0xffff, records.remaining())];
         records.get(data);
         if (type == RecordType.CRC) {
-          out.crcRecord();
+          out.writeCrcRecord();
         } else {
-          out.bytesRecord(type, data);
+          out.writeRecord(type, data);
         }
       }
       out.sync();

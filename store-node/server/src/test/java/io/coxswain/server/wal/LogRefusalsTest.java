@@ -37,7 +37,7 @@ class LogRefusalsTest {
 
   @Test
   void aSegmentThatDoesNotBeginWithACrcRecord() throws IOException {
-    write(out -> out.bytesRecord(RecordType.METADATA, metadata()));
+    write(out -> out.writeRecord(RecordType.METADATA, metadata()));
     requireRefusedAt(0, "exactly one crc record, at its start");
   }
 
@@ -45,19 +45,21 @@ class LogRefusalsTest {
   void aSegmentThatDoesNotSayWhoseItIs() throws IOException {
     long offset =
         write(
-            SegmentOutput::crcRecord, out -> out.bytesRecord(RecordType.SNAPSHOT, snapshot(0, 0)));
+            SegmentOutput::writeCrcRecord,
+            out -> out.writeRecord(RecordType.SNAPSHOT, snapshot(0, 0)));
     requireRefusedAt(offset, "exactly one metadata record, as its second record");
   }
 
   @Test
   void aSecondCrcRecordInASegment() throws IOException {
-    requireRefusedAt(writeAfterHead(SegmentOutput::crcRecord), "exactly one crc record");
+    requireRefusedAt(writeAfterHead(SegmentOutput::writeCrcRecord), "exactly one crc record");
   }
 
   @Test
   void anEntryAfterAGap() throws IOException {
     requireRefusedAt(
-        writeAfterHead(out -> out.entry(entry(1, 1, "a")), out -> out.entry(entry(1, 3, "c"))),
+        writeAfterHead(
+            out -> out.writeEntry(entry(1, 1, "a")), out -> out.writeEntry(entry(1, 3, "c"))),
         "entry 3 follows entry 1");
   }
 
@@ -65,7 +67,8 @@ class LogRefusalsTest {
   void aTermThatGoesBack() throws IOException {
     requireRefusedAt(
         writeAfterHead(
-            out -> out.state(new HardState(5, 0, 0)), out -> out.state(new HardState(4, 0, 0))),
+            out -> out.writeHardState(new HardState(5, 0, 0)),
+            out -> out.writeHardState(new HardState(4, 0, 0))),
         "the hard state regresses");
   }
 
@@ -73,9 +76,9 @@ class LogRefusalsTest {
   void aCommitThatGoesBack() throws IOException {
     requireRefusedAt(
         writeAfterHead(
-            out -> out.entry(entry(1, 1, "a")),
-            out -> out.state(new HardState(1, 0, 1)),
-            out -> out.state(new HardState(1, 0, 0))),
+            out -> out.writeEntry(entry(1, 1, "a")),
+            out -> out.writeHardState(new HardState(1, 0, 1)),
+            out -> out.writeHardState(new HardState(1, 0, 0))),
         "the hard state regresses");
   }
 
@@ -83,9 +86,9 @@ class LogRefusalsTest {
   void aCommittedEntryThatIsReplaced() throws IOException {
     requireRefusedAt(
         writeAfterHead(
-            out -> out.entry(entry(1, 1, "a")),
-            out -> out.state(new HardState(1, 0, 1)),
-            out -> out.entry(entry(2, 1, "b"))),
+            out -> out.writeEntry(entry(1, 1, "a")),
+            out -> out.writeHardState(new HardState(1, 0, 1)),
+            out -> out.writeEntry(entry(2, 1, "b"))),
         "entry 1 was already committed");
   }
 
@@ -93,35 +96,36 @@ class LogRefusalsTest {
   void aSnapshotOlderThanTheOneBeforeIt() throws IOException {
     requireRefusedAt(
         writeAfterHead(
-            out -> out.entry(entry(1, 1, "a")),
-            out -> out.bytesRecord(RecordType.SNAPSHOT, snapshot(1, 1)),
-            out -> out.bytesRecord(RecordType.SNAPSHOT, snapshot(0, 0))),
+            out -> out.writeEntry(entry(1, 1, "a")),
+            out -> out.writeRecord(RecordType.SNAPSHOT, snapshot(1, 1)),
+            out -> out.writeRecord(RecordType.SNAPSHOT, snapshot(0, 0))),
         "the snapshot at 0 is older");
   }
 
   @Test
   void aRecordWhoseDataIsNothingOfItsKind() throws IOException {
     requireRefusedAt(
-        writeAfterHead(out -> out.bytesRecord(RecordType.ENTRY, new byte[] {1, 2, 3})),
+        writeAfterHead(out -> out.writeRecord(RecordType.ENTRY, new byte[] {1, 2, 3})),
         "its data is not a valid ENTRY");
   }
 
   @Test
   void aRecordWithNumbersThatNoLogHolds() throws IOException {
     requireRefusedAt(
-        writeAfterHead(out -> out.bytesRecord(RecordType.SNAPSHOT, snapshot(-1, 1))),
+        writeAfterHead(out -> out.writeRecord(RecordType.SNAPSHOT, snapshot(-1, 1))),
         "its SNAPSHOT is invalid: index and term must be >= 0");
   }
 
   @Test
   void aLogThatLacksWhatItSaysIsCommitted() throws IOException {
-    writeAfterHead(out -> out.entry(entry(1, 1, "a")), out -> out.state(new HardState(1, 0, 2)));
+    writeAfterHead(
+        out -> out.writeEntry(entry(1, 1, "a")), out -> out.writeHardState(new HardState(1, 0, 2)));
     requireRefused("The WAL in " + DIRECTORY, "entry 2 was committed, but the last is 1");
   }
 
   @Test
   void aLogWithoutABeginning() throws IOException {
-    write(SegmentOutput::crcRecord, out -> out.bytesRecord(RecordType.METADATA, metadata()));
+    write(SegmentOutput::writeCrcRecord, out -> out.writeRecord(RecordType.METADATA, metadata()));
     requireRefused("The WAL in " + DIRECTORY, "the start of the WAL is missing");
   }
 
@@ -132,9 +136,9 @@ class LogRefusalsTest {
   /// @return where the last record begins
   private long writeAfterHead(Writing... writings) throws IOException {
     Writing[] all = new Writing[writings.length + 3];
-    all[0] = SegmentOutput::crcRecord;
-    all[1] = out -> out.bytesRecord(RecordType.METADATA, metadata());
-    all[2] = out -> out.bytesRecord(RecordType.SNAPSHOT, snapshot(0, 0));
+    all[0] = SegmentOutput::writeCrcRecord;
+    all[1] = out -> out.writeRecord(RecordType.METADATA, metadata());
+    all[2] = out -> out.writeRecord(RecordType.SNAPSHOT, snapshot(0, 0));
     System.arraycopy(writings, 0, all, 3, writings.length);
     return write(all);
   }

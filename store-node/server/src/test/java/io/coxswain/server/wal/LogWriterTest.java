@@ -46,17 +46,17 @@ class LogWriterTest {
             clock,
             new LogWriter.Reports() {
               @Override
-              public boolean persisted(long sequence) {
+              public boolean reportPersisted(long sequence) {
                 return !mailboxFull && persisted.add(sequence);
               }
 
               @Override
-              public boolean released(long index) {
+              public boolean reportReleased(long index) {
                 return !mailboxFull && released.add(index);
               }
 
               @Override
-              public boolean read(long from, List<Entry> entries) {
+              public boolean deliverEntries(long from, List<Entry> entries) {
                 return !mailboxFull && read.add(entries);
               }
             },
@@ -94,8 +94,8 @@ class LogWriterTest {
     assertThat(writer.nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
     writer.on(write(1, List.of(), false));
     writer.endOfTurn();
-    assertThat(writer.nextDeadlineNanos()).isEqualTo(500 + LogWriter.RIDE_NANOS_MAX);
-    nowNanos = 500 + LogWriter.RIDE_NANOS_MAX;
+    assertThat(writer.nextDeadlineNanos()).isEqualTo(500 + LogWriter.SYNC_DELAY_NANOS_MAX);
+    nowNanos = 500 + LogWriter.SYNC_DELAY_NANOS_MAX;
     writer.onDeadline();
     writer.endOfTurn();
 
@@ -116,7 +116,9 @@ class LogWriterTest {
     writer.endOfTurn();
     assertThat(persisted).containsExactly(7L);
     nowNanos = writer.nextDeadlineNanos();
-    assertThat(nowNanos).as("waits for the commit index").isEqualTo(500 + LogWriter.RIDE_NANOS_MAX);
+    assertThat(nowNanos)
+        .as("waits for the commit index")
+        .isEqualTo(500 + LogWriter.SYNC_DELAY_NANOS_MAX);
     int before = disk.syncs();
     writer.onDeadline();
     writer.endOfTurn();

@@ -44,7 +44,7 @@ public final class PoisonEntry {
       missing.removeIf(entry -> entry.index() >= poison.index());
       missing.add(poison);
       member.log().append(missing);
-      member.log().hardState(new HardState(term, 0, commit));
+      member.log().setHardState(new HardState(term, 0, commit));
       var _ = member.log().sync();
     }
     for (WriteAheadLog.Opened member : members) {

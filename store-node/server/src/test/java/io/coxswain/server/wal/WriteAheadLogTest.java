@@ -45,7 +45,7 @@ class WriteAheadLogTest {
     RecoveredLog recovered = reopen(disk, SMALL);
     assertThat(recovered.identity()).isEqualTo(IDENTITY);
     assertThat(recovered.hardState()).isEqualTo(HardState.INITIAL);
-    assertThat(recovered.snapshot()).isEqualTo(LogSnapshot.BIRTH);
+    assertThat(recovered.snapshot()).isEqualTo(LogSnapshot.INITIAL);
     assertThat(recovered.entries().all()).isEmpty();
     assertThat(recovered.tornTail()).isEmpty();
   }
@@ -82,7 +82,7 @@ class WriteAheadLogTest {
             entry(1, 2, SegmentOutput.BUFFER_BYTES),
             entry(1, 3, 1));
     log.append(large);
-    log.hardState(new HardState(1, 1, 0));
+    log.setHardState(new HardState(1, 1, 0));
     log.sync();
     assertThat(disk.syncs() - before).isEqualTo(2); // the batch, and the head of the next segment
     assertThat(log.segmentCount()).isEqualTo(2);
@@ -122,11 +122,11 @@ class WriteAheadLogTest {
     WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY);
     int before = disk.syncs();
     log.sync();
-    log.hardState(HardState.INITIAL);
+    log.setHardState(HardState.INITIAL);
     log.sync();
     assertThat(disk.syncs()).isEqualTo(before);
-    log.hardState(new HardState(1, 5, 0));
-    log.hardState(new HardState(2, 6, 0));
+    log.setHardState(new HardState(1, 5, 0));
+    log.setHardState(new HardState(2, 6, 0));
     assertThat(log.hasUnsynced()).isTrue();
     log.sync();
     assertThat(disk.syncs()).isEqualTo(before + 1);
@@ -142,7 +142,7 @@ class WriteAheadLogTest {
     }
     int before = log.segmentCount();
     LogSnapshot snapshot = new LogSnapshot(150, 1, List.of(1L, 2L), List.of(3L));
-    log.snapshot(snapshot);
+    log.appendSnapshot(snapshot);
     log.sync();
     log.release(150);
     assertThat(log.segmentCount()).isBetween(2, before - 3);
@@ -170,7 +170,7 @@ class WriteAheadLogTest {
     for (int i = 0; i < 20; i++) {
       write(log, new HardState(1, 1, i * 10L), entries(1, i * 10L + 1, 10, 100));
     }
-    log.snapshot(new LogSnapshot(150, 1, List.of(1L), List.of()));
+    log.appendSnapshot(new LogSnapshot(150, 1, List.of(1L), List.of()));
     log.sync();
     calls.clear();
     log.release(150);
@@ -184,7 +184,7 @@ class WriteAheadLogTest {
     for (int i = 0; i < 20; i++) {
       write(log, new HardState(1 + i, 1, i * 10L), entries(1 + i, i * 10L + 1, 10, 100));
     }
-    log.snapshot(new LogSnapshot(150, 15, List.of(1L), List.of()));
+    log.appendSnapshot(new LogSnapshot(150, 15, List.of(1L), List.of()));
     log.sync();
     log.release(80);
     log.close();
@@ -223,7 +223,7 @@ class WriteAheadLogTest {
   void aSnapshotFromTheLeaderReplacesTheLog() throws Exception {
     WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
     write(log, new HardState(1, 1, 5), entries(1, 1, 10, 10));
-    log.snapshot(new LogSnapshot(100, 4, List.of(1L), List.of()));
+    log.appendSnapshot(new LogSnapshot(100, 4, List.of(1L), List.of()));
     log.sync();
     write(log, new HardState(4, 0, 101), entries(4, 101, 2, 10));
     log.close();
@@ -236,7 +236,7 @@ class WriteAheadLogTest {
   void aSnapshotOfAnotherTermThanTheEntryThereReplacesTheLogToo() throws Exception {
     WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
     write(log, new HardState(1, 1, 5), entries(1, 1, 10, 10));
-    log.snapshot(new LogSnapshot(7, 2, List.of(1L), List.of()));
+    log.appendSnapshot(new LogSnapshot(7, 2, List.of(1L), List.of()));
     log.close();
     RecoveredLog recovered = reopen(disk, SMALL);
     assertThat(recovered.entries().all()).isEmpty();
@@ -263,7 +263,7 @@ class WriteAheadLogTest {
       WriteAheadLog log = WriteAheadLog.create(faulty, DIRECTORY, IDENTITY);
       write(log, new HardState(1, 1, 0), entries(1, 1, 3, 10));
       log.append(entries(1, 4, 3, 10));
-      log.hardState(new HardState(1, 1, 2));
+      log.setHardState(new HardState(1, 1, 2));
       faulty.trouble().failSyncsAfter(0);
       assertThatThrownBy(log::sync).isInstanceOf(StoreFault.class);
       faulty.processEnded();
@@ -277,7 +277,7 @@ class WriteAheadLogTest {
       SimulatedDisk faulty = new SimulatedDisk(new SeededRandomness(seed));
       WriteAheadLog log = WriteAheadLog.create(faulty, DIRECTORY, IDENTITY);
       log.append(entries(1, 1, 3, 10));
-      log.hardState(new HardState(1, 1, 2));
+      log.setHardState(new HardState(1, 1, 2));
       faulty.trouble().cutPowerAfter(1);
       assertThatThrownBy(log::sync).isInstanceOf(PowerCut.class);
       faulty.processEnded();

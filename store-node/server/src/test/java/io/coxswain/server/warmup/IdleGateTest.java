@@ -78,7 +78,7 @@ class IdleGateTest {
 
   @Test
   void stopsWhenTheMemberNeedsItsHeap() {
-    memory.hold(Share.KEY_INDEX, 10 << 20);
+    memory.setUsed(Share.KEY_INDEX, 10 << 20);
     assertThat(after(100, 1, 0)).isEqualTo(Verdict.STOP);
   }
 

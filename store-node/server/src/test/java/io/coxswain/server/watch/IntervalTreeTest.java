@@ -55,7 +55,7 @@ class IntervalTreeTest {
 
   private static Set<Integer> found(IntervalTree<Integer> tree, ByteString key) {
     TreeSet<Integer> found = new TreeSet<>();
-    tree.forEachHolding(key, value -> assertThat(found.add(value)).as("twice").isTrue());
+    tree.forEachContaining(key, value -> assertThat(found.add(value)).as("twice").isTrue());
     return found;
   }
 

@@ -51,7 +51,7 @@ final class RecordingOutlet implements WatchOutlet {
   }
 
   @Override
-  public void cutOff() {
+  public void abort() {
     throw new AssertionError("nothing waits here");
   }
 

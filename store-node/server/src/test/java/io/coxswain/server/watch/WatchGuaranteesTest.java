@@ -333,7 +333,7 @@ class WatchGuaranteesTest {
   @Test
   void asksThatNobodyAnswersAreBounded() {
     WatchStream stream = world.open(client);
-    for (int i = 0; i < OpenStream.ASKS_WAITING_MAX; i++) {
+    for (int i = 0; i < OpenStream.PENDING_COMMANDS_MAX; i++) {
       stream.cancel(i);
     }
     assertThatThrownBy(() -> stream.cancel(0)).isInstanceOf(TooManyWatchCommands.class);

@@ -146,7 +146,7 @@ class WatchMemoryTest {
         .endsWith(new Notice.Cancelled(-1, 1, 0, WireError.TOO_MANY_REQUESTS.text()));
     stream.close();
     world.settle();
-    assertThat(world.memory.taken(Share.WATCHES)).isZero();
+    assertThat(world.memory.used(Share.WATCHES)).isZero();
   }
 
   @Test
@@ -158,7 +158,7 @@ class WatchMemoryTest {
         .isInstanceOf(TooManyWatchCommands.class);
     stream.close();
     world.settle();
-    assertThat(world.memory.taken(Share.REQUESTS)).isZero();
+    assertThat(world.memory.used(Share.REQUESTS)).isZero();
   }
 
   /// Deleting a large range would else bring all of it back into memory.
@@ -199,7 +199,7 @@ class WatchMemoryTest {
     }
 
     void read() {
-      world.memory.giveBack(Share.WATCHES, unread);
+      world.memory.release(Share.WATCHES, unread);
       unread = 0;
       stream.onReady();
     }
@@ -216,7 +216,7 @@ class WatchMemoryTest {
           notice instanceof Notice.Events events
               ? events.events().stream().mapToLong(event -> event.getSerializedSize()).sum()
               : 1;
-      world.memory.take(Share.WATCHES, bytes);
+      world.memory.reserve(Share.WATCHES, bytes);
       unread += bytes;
       unreadSince = world.nanoTime();
     }
@@ -232,7 +232,7 @@ class WatchMemoryTest {
     }
 
     @Override
-    public void cutOff() {
+    public void abort() {
       cutOff = true;
       read();
       stream.close();

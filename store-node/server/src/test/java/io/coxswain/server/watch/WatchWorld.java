@@ -50,7 +50,7 @@ final class WatchWorld {
 
   void putOf(String value, String... keys) {
     var changes = kv.apply(value, keys);
-    lane.applied(List.of(new AppliedRevision(kv.revision(), changes)));
+    lane.onApplied(List.of(new AppliedRevision(kv.revision(), changes)));
   }
 
   /// A revision that reached the store by way of an installed snapshot.
@@ -59,7 +59,7 @@ final class WatchWorld {
   }
 
   void restarted() {
-    lane.restarted(kv.revision());
+    lane.restartAt(kv.revision());
     settle();
   }
 
@@ -130,7 +130,7 @@ final class WatchWorld {
     }
 
     @Override
-    public long visitNanos(RangeQuery query, long nanosMax) {
+    public long estimateVisitNanos(RangeQuery query, long nanosMax) {
       throw new UnsupportedOperationException("watchers read changes, not ranges");
     }
 

@@ -56,13 +56,14 @@ public final class Agent {
     this.policy = policy;
     this.chooser = new ArchiveChooser(parts);
     this.shipping =
-        policy.ships()
+        policy.shipsLog()
             ? List.of(
                 new Worker(() -> writer().shipper.read(), READ_PAUSE_MAX),
                 new Worker(this::upload, UPLOAD_PAUSE_MAX))
             : List.of();
     this.workers =
-        Stream.concat(shipping.stream(), Stream.of(new Worker(this::snapshot, SNAPSHOT_PAUSE_MAX)))
+        Stream.concat(
+                shipping.stream(), Stream.of(new Worker(this::stepSnapshots, SNAPSHOT_PAUSE_MAX)))
             .toList();
   }
 
@@ -82,7 +83,7 @@ public final class Agent {
 
   /// Runs one step of the snapshot thread. Only this thread replaces the writer, and only after the
   /// old writer's last segment is stored, so two writers are never active at once.
-  private Duration snapshot() throws IOException {
+  private Duration stepSnapshots() throws IOException {
     ArchiveWriter current = writer();
     if (current.guard.hasRefused() && current.shipper.isDrained()) {
       current.abandon();
@@ -130,7 +131,7 @@ public final class Agent {
     AgentReport.Builder report =
         AgentReport.newBuilder()
             .setClusterId(parts.clusterId())
-            .setNow(Times.stamp(parts.clock().instant()))
+            .setNow(Times.toTimestamp(parts.clock().instant()))
             .addAllRequests(requests);
     workers.stream()
         .flatMap(worker -> worker.problem().stream())

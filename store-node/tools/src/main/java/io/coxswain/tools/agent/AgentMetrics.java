@@ -18,52 +18,56 @@ public final class AgentMetrics {
 
   public AgentMetrics(Agent agent, Policy policy) {
     this.agent = agent;
-    gauge(
+    registerGauge(
         "restorable_until_timestamp_seconds",
         "Unix time before which all writes can be restored.",
         report -> report.getRestorableUntil().getSeconds());
-    gauge(
+    registerGauge(
         "last_snapshot_timestamp_seconds",
         "Unix time at which the newest verified snapshot started.",
-        report -> newest(report).getBeganAt().getSeconds());
-    gauge(
+        report -> newestBackup(report).getBeganAt().getSeconds());
+    registerGauge(
         "next_snapshot_timestamp_seconds",
         "Unix time at which the next snapshot is or was due.",
         report ->
-            policy.schedule().after(Times.instant(newest(report).getBeganAt())).getEpochSecond());
-    gauge(
+            policy
+                .schedule()
+                .after(Times.toInstant(newestBackup(report).getBeganAt()))
+                .getEpochSecond());
+    registerGauge(
         "chain_verified_timestamp_seconds",
         "Unix time at which the newest snapshot and the Raft log after it last replayed to the"
             + " cluster's hash.",
         report -> report.getChainVerifiedAt().getSeconds());
-    gauge(
+    registerGauge(
         "last_snapshot_bytes",
         "Size of the newest verified snapshot in the object store.",
-        report -> newest(report).getStoredBytes());
-    gauge(
+        report -> newestBackup(report).getStoredBytes());
+    registerGauge(
         "snapshots",
         "Number of verified snapshots in the object store.",
         AgentReport::getBackupsCount);
-    gauge("shipping", "1 if archiving of the Raft log is enabled.", _ -> policy.ships() ? 1 : 0);
-    gauge("paused", "1 if backups are paused.", _ -> policy.paused() ? 1 : 0);
+    registerGauge(
+        "shipping", "1 if archiving of the Raft log is enabled.", _ -> policy.shipsLog() ? 1 : 0);
+    registerGauge("paused", "1 if backups are paused.", _ -> policy.paused() ? 1 : 0);
     FunctionCounter.builder("coxswain_backup_failures", agent, Agent::failures)
         .description("Failed attempts to read, upload or verify backup data.")
         .register(registry);
   }
 
-  private static Manifest newest(AgentReport report) {
+  private static Manifest newestBackup(AgentReport report) {
     return report.getBackupsCount() == 0
         ? Manifest.getDefaultInstance()
         : report.getBackupsList().getLast();
   }
 
-  private void gauge(String name, String help, ToLongFunction<AgentReport> value) {
+  private void registerGauge(String name, String help, ToLongFunction<AgentReport> value) {
     Gauge.builder("coxswain_backup_" + name, () -> value.applyAsLong(agent.report()))
         .description(help)
         .register(registry);
   }
 
-  public String page() {
+  public String scrape() {
     return registry.scrape();
   }
 }

@@ -25,7 +25,7 @@ final class ArchiveChooser {
 
   /// The archives found to hold another history, by number. The result is cached because the
   /// members eventually discard the entries that proved the difference.
-  private final Map<Integer, OtherHistory> others = new HashMap<>();
+  private final Map<Integer, OtherHistory> otherHistories = new HashMap<>();
 
   /// The archive under examination, while it cannot be checked because the members are unavailable.
   private volatile @Nullable Listing unconfirmed;
@@ -43,13 +43,13 @@ final class ArchiveChooser {
   /// @throws OtherHistory if a new archive is needed at feature level 1, because the previous
   ///     release would not find that archive
   Choice choose() throws IOException {
-    candidates = parts.archives().of(parts.clusterId()).stream().map(this::reuse).toList();
+    candidates = parts.archives().of(parts.clusterId()).stream().map(this::cachedInstance).toList();
     OtherHistory newest = null;
     for (Archive archive : candidates.reversed()) {
       try {
         return open(archive);
       } catch (OtherHistory other) {
-        others.put(archive.number(), other);
+        otherHistories.put(archive.number(), other);
         newest = newest == null ? other : newest;
       }
     }
@@ -68,7 +68,7 @@ final class ArchiveChooser {
     return next;
   }
 
-  private Archive reuse(Archive listed) {
+  private Archive cachedInstance(Archive listed) {
     return candidates.stream()
         .filter(known -> known.number() == listed.number())
         .findFirst()
@@ -99,7 +99,7 @@ final class ArchiveChooser {
   }
 
   private void requireNotRefusedEarlier(Archive archive) throws OtherHistory {
-    OtherHistory earlier = others.get(archive.number());
+    OtherHistory earlier = otherHistories.get(archive.number());
     if (earlier != null) {
       throw earlier;
     }

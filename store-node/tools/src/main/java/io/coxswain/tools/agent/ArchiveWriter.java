@@ -20,7 +20,7 @@ final class ArchiveWriter {
 
   /// The last range of archived log that was contiguous with a backup. It stays restorable while a
   /// later range still waits for its snapshot.
-  private LogShipper.Coverage joined = new LogShipper.Coverage(0, Instant.EPOCH);
+  private LogShipper.Coverage lastRestorable = new LogShipper.Coverage(0, Instant.EPOCH);
 
   ArchiveWriter(
       Agent.Parts parts,
@@ -58,11 +58,18 @@ final class ArchiveWriter {
     verifier.describe(report);
     if (report.getBackupsCount() > 0) {
       Manifest newest = report.getBackupsList().getLast();
-      joined = shipper.stored().filter(snapshots::joins).orElse(joined);
-      Instant began = Times.instant(newest.getBeganAt());
+      lastRestorable =
+          shipper
+              .storedCoverage()
+              .filter(snapshots::continuesNewestSnapshot)
+              .orElse(lastRestorable);
+      Instant began = Times.toInstant(newest.getBeganAt());
       report.setRestorableUntil(
-          Times.stamp(
-              snapshots.joins(joined) && joined.until().isAfter(began) ? joined.until() : began));
+          Times.toTimestamp(
+              snapshots.continuesNewestSnapshot(lastRestorable)
+                      && lastRestorable.until().isAfter(began)
+                  ? lastRestorable.until()
+                  : began));
     }
   }
 }

@@ -78,7 +78,7 @@ final class ChainVerifier {
   }
 
   void describe(AgentReport.Builder report) {
-    Optional.ofNullable(verifiedAt).map(Times::stamp).ifPresent(report::setChainVerifiedAt);
+    Optional.ofNullable(verifiedAt).map(Times::toTimestamp).ifPresent(report::setChainVerifiedAt);
     Optional.ofNullable(problem).ifPresent(report::addProblems);
   }
 
@@ -106,7 +106,7 @@ final class ChainVerifier {
     if (unfinished || last == null) {
       return true;
     }
-    Instant began = Times.instant(base.getBeganAt());
+    Instant began = Times.toInstant(base.getBeganAt());
     Instant next = policy.schedule().after(began);
     Instant late = next.minus(Duration.between(began, next).dividedBy(SCHEDULE_PARTS));
     return (last.isBefore(late) && !now.isBefore(late)) || !now.isBefore(last.plus(INTERVAL_MAX));
@@ -120,7 +120,7 @@ final class ChainVerifier {
       var _ = guard.check();
       attempt = new Attempt(base, cluster);
     } catch (StatusRuntimeException membersFailed) {
-      inconclusive(Problem.Kind.MEMBERS, Failures.words(membersFailed));
+      recordInconclusive(Problem.Kind.MEMBERS, Failures.describe(membersFailed));
     }
   }
 
@@ -131,16 +131,17 @@ final class ChainVerifier {
         compare(base, found.get(), cluster.keys());
       }
     } catch (StorageFailure storageFailed) {
-      inconclusive(Problem.Kind.STORAGE, Failures.words(storageFailed));
+      recordInconclusive(Problem.Kind.STORAGE, Failures.describe(storageFailed));
     } catch (IOException | RuntimeException unusable) {
-      fail(base, Failures.words(unusable));
+      fail(base, Failures.describe(unusable));
     }
   }
 
   private void compare(Manifest base, HashKVResponse replayed, HashKVResponse cluster) {
     boolean sameRevision = replayed.getHashRevision() == cluster.getHashRevision();
     if (sameRevision && replayed.getCompactRevision() < cluster.getCompactRevision()) {
-      inconclusive(Problem.Kind.OTHER, "the cluster was compacted while it computed its hash");
+      recordInconclusive(
+          Problem.Kind.OTHER, "the cluster was compacted while it computed its hash");
     } else if (!sameRevision || replayed.getHash() != cluster.getHash()) {
       fail(
           base,
@@ -162,7 +163,7 @@ final class ChainVerifier {
   }
 
   private void fail(Manifest base, String cause) {
-    snapshots.distrust(base);
+    snapshots.markVerificationFailed(base);
     notBefore = parts.clock().instant().plus(AFTER_FAILURE.after(++failedInARow));
     report(
         Problem.Kind.OTHER,
@@ -170,7 +171,7 @@ final class ChainVerifier {
             .formatted(base.getId(), cause));
   }
 
-  private void inconclusive(Problem.Kind kind, String cause) {
+  private void recordInconclusive(Problem.Kind kind, String cause) {
     // The log shipper reports an outage of the members, and stops reporting it as soon as it ends.
     boolean outage = kind == Problem.Kind.MEMBERS && !guard.lastReadSucceeded();
     if (!outage && ++inconclusiveInARow >= INCONCLUSIVE_MAX) {

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads from the members over gRPC. It uses the leader only if no follower can serve the request.
 /// Thread-safe.
 public final class GrpcSource implements Source, AutoCloseable {
-  private static final Duration READ_MAX = Duration.ofSeconds(5);
-  private static final Duration HASH_MAX = Duration.ofMinutes(10);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration HASH_TIMEOUT = Duration.ofMinutes(10);
 
   /// After this many reads from the leader, the reader looks for a follower again.
   private static final int READS_AT_LEADER_MAX = 200;
@@ -45,22 +45,22 @@ public final class GrpcSource implements Source, AutoCloseable {
     this.clusterId = clusterId;
   }
 
-  private record Choice(ManagedChannel member, ReadLogResponse answer) {}
+  private record Choice(ManagedChannel member, ReadLogResponse response) {}
 
   /// Keeps reading from the same member, because a new connection costs a TLS handshake and a
   /// login.
   private final class Reader {
-    private volatile @Nullable ManagedChannel reading;
+    private volatile @Nullable ManagedChannel channel;
     private int readsAtLeader;
 
     synchronized ReadLogResponse read(long fromIndex) throws IOException {
-      ManagedChannel member = reading;
+      ManagedChannel member = channel;
       if (member != null) {
         try {
-          ReadLogResponse answer = ask(member, fromIndex);
-          if (!LogResponses.isReleased(fromIndex, answer)
-              && (!answer.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX)) {
-            return answer;
+          ReadLogResponse response = readLog(member, fromIndex);
+          if (!LogResponses.isReleased(fromIndex, response)
+              && (!response.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX)) {
+            return response;
           }
         } catch (StatusRuntimeException _) {
           // All members are queried next, and that throws if none responds.
@@ -68,14 +68,14 @@ public final class GrpcSource implements Source, AutoCloseable {
         close();
       }
       Choice choice = choose(fromIndex);
-      reading = choice.member();
+      channel = choice.member();
       readsAtLeader = 0;
-      return choice.answer();
+      return choice.response();
     }
 
     void close() {
-      Optional.ofNullable(reading).ifPresent(ManagedChannel::shutdownNow);
-      reading = null;
+      Optional.ofNullable(channel).ifPresent(ManagedChannel::shutdownNow);
+      channel = null;
     }
   }
 
@@ -89,20 +89,20 @@ public final class GrpcSource implements Source, AutoCloseable {
     return prober.read(fromIndex);
   }
 
-  private ReadLogResponse ask(ManagedChannel member, long fromIndex) {
-    ReadLogResponse answer =
+  private ReadLogResponse readLog(ManagedChannel member, long fromIndex) {
+    ReadLogResponse response =
         LogGrpc.newBlockingStub(member)
-            .withDeadlineAfter(READ_MAX)
+            .withDeadlineAfter(READ_TIMEOUT)
             .read(ReadLogRequest.newBuilder().setFromIndex(fromIndex).build());
-    if (clusterId != 0 && answer.getClusterId() != clusterId) {
+    if (clusterId != 0 && response.getClusterId() != clusterId) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
               "the members belong to cluster %x, not to cluster %x; check the endpoints and the cluster ID"
-                  .formatted(answer.getClusterId(), clusterId))
+                  .formatted(response.getClusterId(), clusterId))
           .asRuntimeException();
     }
-    clusterId = answer.getClusterId();
-    return answer;
+    clusterId = response.getClusterId();
+    return response;
   }
 
   /// Selects the member to read from. All are queried in parallel, so that an unresponsive member
@@ -111,12 +111,12 @@ public final class GrpcSource implements Source, AutoCloseable {
     List<ManagedChannel> members = endpoints.connect();
     try {
       CompletableFuture<Choice> follower = new CompletableFuture<>();
-      List<CompletableFuture<Choice>> answers =
+      List<CompletableFuture<Choice>> responses =
           members.stream()
               .map(member ->
                   CompletableFuture.supplyAsync(
                       () -> {
-                        Choice choice = new Choice(member, ask(member, fromIndex));
+                        Choice choice = new Choice(member, readLog(member, fromIndex));
                         if (rank(fromIndex, choice) == 0) {
                           follower.complete(choice);
                         }
@@ -126,16 +126,16 @@ public final class GrpcSource implements Source, AutoCloseable {
               .toList();
       CompletableFuture.anyOf(
               follower,
-              CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+              CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                   .exceptionally(_ -> null))
           .join();
       Choice best =
-          Stream.concat(Stream.of(follower), answers.stream())
-              .filter(answer -> answer.state() == Future.State.SUCCESS)
+          Stream.concat(Stream.of(follower), responses.stream())
+              .filter(response -> response.state() == Future.State.SUCCESS)
               .map(Future::resultNow)
               .min(Comparator.comparingInt(choice -> rank(fromIndex, choice)))
               .orElseThrow(() ->
-                  Status.fromThrowable(answers.getFirst().exceptionNow()).asRuntimeException());
+                  Status.fromThrowable(responses.getFirst().exceptionNow()).asRuntimeException());
       members.remove(best.member());
       return best;
     } finally {
@@ -144,8 +144,8 @@ public final class GrpcSource implements Source, AutoCloseable {
   }
 
   private static int rank(long fromIndex, Choice choice) {
-    return (LogResponses.isReleased(fromIndex, choice.answer()) ? 2 : 0)
-        + (choice.answer().getLeads() ? 1 : 0);
+    return (LogResponses.isReleased(fromIndex, choice.response()) ? 2 : 0)
+        + (choice.response().getLeads() ? 1 : 0);
   }
 
   @Override
@@ -153,12 +153,12 @@ public final class GrpcSource implements Source, AutoCloseable {
     Choice choice = choose(0);
     try {
       return new Hash(
-          choice.answer().getAppliedIndex(),
+          choice.response().getAppliedIndex(),
           MaintenanceGrpc.newBlockingStub(choice.member())
               .withInterceptors(FreshHash.interceptor())
-              .withDeadlineAfter(HASH_MAX)
+              .withDeadlineAfter(HASH_TIMEOUT)
               .hashKV(
-                  HashKVRequest.newBuilder().setRevision(choice.answer().getRevision()).build()));
+                  HashKVRequest.newBuilder().setRevision(choice.response().getRevision()).build()));
     } finally {
       choice.member().shutdownNow();
     }
@@ -174,7 +174,7 @@ public final class GrpcSource implements Source, AutoCloseable {
           MaintenanceGrpc.newFutureStub(choice.member())
               .withInterceptors(FreshHash.interceptor())
               .hashKV(
-                  HashKVRequest.newBuilder().setRevision(choice.answer().getRevision()).build());
+                  HashKVRequest.newBuilder().setRevision(choice.response().getRevision()).build());
       Connection.saveSnapshot(choice.member(), file);
       return Connection.await(hash);
     } finally {

@@ -88,14 +88,14 @@ final class HistoryGuard {
     Instant previous = lastRead;
     lastRead = Instant.EPOCH;
     ArchiveEnd known = end();
-    ReadLogResponse answer = source.read(fromIndex);
-    checkPosition(known, answer);
+    ReadLogResponse response = source.read(fromIndex);
+    checkPosition(known, response);
     if (Duration.between(previous, clock.instant()).abs().compareTo(UNCHECKED_PAUSE_MAX) > 0
-        || answer.getIncarnation() != known.incarnation()) {
+        || response.getIncarnation() != known.incarnation()) {
       var _ = checkEntries(known);
     }
     lastRead = clock.instant();
-    return answer;
+    return response;
   }
 
   /// Checks the cluster's position and entries against the archive, and returns the position.
@@ -129,7 +129,7 @@ final class HistoryGuard {
 
   /// Records a position that the cluster has passed.
   void advance(ArchiveEnd position) {
-    end.updateAndGet(known -> known.after(position));
+    end.updateAndGet(known -> known.merge(position));
   }
 
   /// Returns the archive's end. Call this before sending a request, because another thread may

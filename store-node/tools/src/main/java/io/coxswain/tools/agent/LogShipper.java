@@ -91,11 +91,11 @@ final class LogShipper {
 
   /// The lowest snapshot index that the log being read can be replayed onto, or empty before
   /// reading starts.
-  synchronized Optional<Long> start() {
+  synchronized Optional<Long> startIndex() {
     return Optional.ofNullable(read).map(Coverage::afterIndex);
   }
 
-  synchronized Optional<Coverage> stored() {
+  synchronized Optional<Coverage> storedCoverage() {
     return Optional.ofNullable(stored);
   }
 
@@ -115,15 +115,15 @@ final class LogShipper {
 
   /// Reads one batch of entries, and returns the delay until the next read.
   Duration read() throws IOException {
-    if (start().isEmpty()) {
+    if (startIndex().isEmpty()) {
       resume();
     }
     if (isFull()) {
       return READ_EVERY;
     }
-    Instant asked = clock.instant();
-    ReadLogResponse answer = guard.read(lastIndex + 1);
-    if (LogResponses.isReleased(lastIndex + 1, answer)) {
+    Instant requestedAt = clock.instant();
+    ReadLogResponse response = guard.read(lastIndex + 1);
+    if (LogResponses.isReleased(lastIndex + 1, response)) {
       LOG.atWarn()
           .addKeyValue("index", lastIndex + 1)
           .log(
@@ -131,29 +131,29 @@ final class LogShipper {
                   + " the agent will take a new snapshot");
       // Skip the digest: at this write rate, the members would discard more entries while it is
       // computed.
-      begin(answer.getAppliedIndex(), answer.getAppliedIndex(), LogDigest.UNKNOWN);
+      startRange(response.getAppliedIndex(), response.getAppliedIndex(), LogDigest.UNKNOWN);
     } else {
-      take(answer, asked);
+      spool(response, requestedAt);
     }
-    if (lastIndex < answer.getAppliedIndex()) {
+    if (lastIndex < response.getAppliedIndex()) {
       return Duration.ZERO;
     }
-    return answer.getEntriesCount() < MANY_ENTRIES ? READ_EVERY : READ_EVERY_UNDER_LOAD;
+    return response.getEntriesCount() < MANY_ENTRIES ? READ_EVERY : READ_EVERY_UNDER_LOAD;
   }
 
   private void resume() throws IOException {
     List<Manifest> backups = archive.backups();
-    long now = guard.check().getAppliedIndex();
+    long appliedIndex = guard.check().getAppliedIndex();
     if (backups.isEmpty() || !backups.getLast().getKeyId().equals(archive.keyId())) {
-      begin(now, now, guard.digestAt(now));
+      startRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
       return;
     }
     long end = archive.endOfLog(backups.getLast());
-    if (guard.confirms(backups.getLast(), end) || end == now) {
-      begin(backups.getLast().getIndex(), end, guard.digestAt(end));
+    if (guard.confirms(backups.getLast(), end) || end == appliedIndex) {
+      startRange(backups.getLast().getIndex(), end, guard.digestAt(end));
     } else {
       // Leave a gap, so that the entries cannot be replayed onto a snapshot of another history.
-      begin(now, now, guard.digestAt(now));
+      startRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
     }
   }
 
@@ -161,34 +161,35 @@ final class LogShipper {
     return waiting.size() >= WAITING_MAX;
   }
 
-  private synchronized void begin(long afterIndex, long last, LogDigest preceding) {
+  private synchronized void startRange(long afterIndex, long last, LogDigest preceding) {
     waiting.forEach(segment -> segment.closed = true);
     read = new Coverage(afterIndex, Instant.EPOCH);
     lastIndex = last;
     digest = preceding;
   }
 
-  private synchronized void take(ReadLogResponse answer, Instant asked) throws IOException {
+  private synchronized void spool(ReadLogResponse response, Instant requestedAt)
+      throws IOException {
     guard.requireNoRefusal();
-    boolean level = lastIndex + answer.getEntriesCount() == answer.getAppliedIndex();
-    if (answer.getEntriesCount() > 0) {
+    boolean caughtUp = lastIndex + response.getEntriesCount() == response.getAppliedIndex();
+    if (response.getEntriesCount() > 0) {
       LogBatch batch =
           LogBatch.newBuilder()
               .setClusterId(archive.clusterId())
-              .setFormat(answer.getFormat())
-              .setIncarnation(answer.getIncarnation())
+              .setFormat(response.getFormat())
+              .setIncarnation(response.getIncarnation())
               .addAllPreceding(digest.ranges())
               .setFirstIndex(lastIndex + 1)
-              .addAllEntries(answer.getEntriesList())
-              .setRevision(level ? answer.getRevision() : 0)
-              .setReadAt(Times.stamp(clock.instant()))
+              .addAllEntries(response.getEntriesList())
+              .setRevision(caughtUp ? response.getRevision() : 0)
+              .setReadAt(Times.toTimestamp(clock.instant()))
               .build();
       append(batch);
       digest = digest.append(batch.getFirstIndex(), batch.getEntriesList());
       guard.advance(new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
     }
-    if (level) {
-      read = new Coverage(start().orElseThrow(), asked);
+    if (caughtUp) {
+      read = new Coverage(startIndex().orElseThrow(), requestedAt);
     }
     if (waiting.isEmpty()) {
       stored = read;

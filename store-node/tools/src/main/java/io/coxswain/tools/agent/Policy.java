@@ -14,7 +14,7 @@ public record Policy(
     Retention retention,
     boolean pointInTime,
     boolean paused) {
-  boolean ships() {
+  boolean shipsLog() {
     return pointInTime && !paused;
   }
 }

@@ -36,7 +36,7 @@ final class SnapshotTaker {
 
   /// The cooldown after a snapshot, as a multiple of its duration. It prevents repeated gaps or
   /// failed verifications from keeping a member busy.
-  private static final int REST_FACTOR = 4;
+  private static final int COOLDOWN_FACTOR = 4;
 
   private final Agent.Parts parts;
   private final Archive archive;
@@ -52,14 +52,14 @@ final class SnapshotTaker {
 
   /// A segment is missing before this index, so the log cannot be replayed onto an earlier
   /// snapshot.
-  private volatile long holeBefore;
+  private volatile long gapBefore;
 
   /// The ID of a backup that failed verification together with its log.
-  private volatile String distrusted = "";
+  private volatile String failedBackupId = "";
 
-  private Instant restsUntil = Instant.EPOCH;
-  private @Nullable IOException unverified;
-  private String cleanedBefore = "";
+  private Instant cooldownUntil = Instant.EPOCH;
+  private @Nullable IOException verificationFailure;
+  private String prunedBeforeId = "";
 
   /// @param requests the names of requested backups; each is removed once its backup is stored
   SnapshotTaker(
@@ -83,7 +83,7 @@ final class SnapshotTaker {
 
   /// The snapshot that the shipped log continues; empty if there is none, or no log is shipped.
   Optional<Manifest> baseOfLog() {
-    return shipper.start().filter(this::joins).flatMap(_ -> newest());
+    return shipper.startIndex().filter(this::continuesNewestSnapshot).flatMap(_ -> newestBackup());
   }
 
   /// Whether a snapshot is needed that should not wait for other work.
@@ -92,32 +92,32 @@ final class SnapshotTaker {
   }
 
   /// Treats the log after this backup as a gap, so that a new snapshot is taken.
-  void distrust(Manifest backup) {
-    distrusted = backup.getId();
+  void markVerificationFailed(Manifest backup) {
+    failedBackupId = backup.getId();
   }
 
   /// Drops a snapshot that is waiting for upload.
   void abandon() throws IOException {
     if (upload != null) {
-      forget(upload);
+      discard(upload);
     }
   }
 
-  private Optional<Manifest> newest() {
+  private Optional<Manifest> newestBackup() {
     return backups.reversed().stream()
         .findFirst()
         .filter(backup -> backup.getKeyId().equals(archive.keyId()));
   }
 
   private boolean hasGap() {
-    return shipper.start().filter(start -> !joins(start)).isPresent();
+    return shipper.startIndex().filter(start -> !continuesNewestSnapshot(start)).isPresent();
   }
 
   /// Runs the work that is due, and returns the delay until the next step.
   Duration step() throws IOException {
     Instant now = parts.clock().instant();
     if (Duration.between(listedAt, now).abs().compareTo(LIST_EVERY) >= 0) {
-      list();
+      refreshBackups();
     }
     if (Duration.between(logCheckedAt, now).abs().compareTo(CHECK_LOG_EVERY) >= 0) {
       checkLog();
@@ -126,48 +126,48 @@ final class SnapshotTaker {
     backups.forEach(backup -> requests.remove(backup.getRequest()));
     try {
       if (upload == null && isDue(now)) {
-        if (unverified != null && now.isBefore(restsUntil)) {
-          throw unverified;
+        if (verificationFailure != null && now.isBefore(cooldownUntil)) {
+          throw verificationFailure;
         }
-        unverified = null;
-        upload = take(now);
+        verificationFailure = null;
+        upload = takeSnapshot(now);
         Instant saved = parts.clock().instant();
-        restsUntil = saved.plus(Duration.between(now, saved).multipliedBy(REST_FACTOR));
+        cooldownUntil = saved.plus(Duration.between(now, saved).multipliedBy(COOLDOWN_FACTOR));
       }
       if (upload != null) {
-        finish(upload);
+        storeAndVerify(upload);
       }
     } catch (StorageFailure perhapsFull) {
-      removeOld(now);
+      pruneExpired(now);
       throw perhapsFull;
     } finally {
       progress = "";
     }
-    removeOld(now);
+    pruneExpired(now);
     return STEP_EVERY;
   }
 
   private void checkLog() throws IOException {
     long uploaded = shipper.uploadedIndex();
-    Optional<Manifest> base = newest();
+    Optional<Manifest> base = newestBackup();
     if (base.isPresent() && archive.endOfLog(base.get()) < uploaded) {
-      holeBefore = uploaded;
+      gapBefore = uploaded;
     }
   }
 
   /// Whether this range of the log can be replayed onto the newest snapshot.
-  boolean joins(LogShipper.Coverage log) {
-    return joins(log.afterIndex());
+  boolean continuesNewestSnapshot(LogShipper.Coverage log) {
+    return continuesNewestSnapshot(log.afterIndex());
   }
 
-  private boolean joins(long start) {
-    return newest()
-        .filter(backup -> backup.getIndex() >= Math.max(start, holeBefore))
-        .filter(backup -> !backup.getId().equals(distrusted))
+  private boolean continuesNewestSnapshot(long start) {
+    return newestBackup()
+        .filter(backup -> backup.getIndex() >= Math.max(start, gapBefore))
+        .filter(backup -> !backup.getId().equals(failedBackupId))
         .isPresent();
   }
 
-  private void list() throws IOException {
+  private void refreshBackups() throws IOException {
     listedAt = Instant.EPOCH;
     List<Manifest> listed = archive.backups();
     guard.checkManifests(listed);
@@ -180,22 +180,22 @@ final class SnapshotTaker {
       return true;
     }
     // Wait until log shipping has started, because a gap would follow an earlier snapshot.
-    if (policy.paused() || (policy.ships() && shipper.start().isEmpty())) {
+    if (policy.paused() || (policy.shipsLog() && shipper.startIndex().isEmpty())) {
       return false;
     }
-    return (hasGap() && !now.isBefore(restsUntil)) || isScheduled(now);
+    return (hasGap() && !now.isBefore(cooldownUntil)) || isScheduled(now);
   }
 
   private boolean isScheduled(Instant now) {
-    return newest()
-        .filter(last -> now.isBefore(policy.schedule().after(Times.instant(last.getBeganAt()))))
+    return newestBackup()
+        .filter(last -> now.isBefore(policy.schedule().after(Times.toInstant(last.getBeganAt()))))
         .isEmpty();
   }
 
   /// Returns null if the feature level was raised meanwhile, which leaves the snapshot's format in doubt.
-  private @Nullable Upload take(Instant now) throws IOException {
+  private @Nullable Upload takeSnapshot(Instant now) throws IOException {
     progress = "saving a snapshot";
-    Scratch work = parts.scratch().child();
+    Scratch work = parts.scratch().createChild();
     try {
       ReadLogResponse before = guard.check();
       String request = requests.isEmpty() ? "" : requests.getFirst();
@@ -206,7 +206,7 @@ final class SnapshotTaker {
               .setClusterName(policy.clusterName())
               .setRequest(request)
               .setClosesGap(request.isEmpty() && !isScheduled(now));
-      Upload taken = Upload.take(parts.source(), archive, work, manifest, parts.clock());
+      Upload taken = Upload.takeSnapshot(parts.source(), archive, work, manifest, parts.clock());
       ReadLogResponse after = guard.check();
       if (after.getFormat() == before.getFormat()
           && after.getIncarnation() == before.getIncarnation()) {
@@ -220,32 +220,32 @@ final class SnapshotTaker {
     }
   }
 
-  private void finish(Upload taken) throws IOException {
+  private void storeAndVerify(Upload taken) throws IOException {
     Manifest verified;
     try {
       progress = "uploading the snapshot";
       taken.store(archive);
       progress = "verifying the snapshot";
       verified = taken.verify(archive, parts.replicas());
-    } catch (StorageFailure triedAgain) {
-      throw triedAgain;
+    } catch (StorageFailure retryable) {
+      throw retryable;
     } catch (IOException | RuntimeException unusable) {
-      forget(taken);
-      unverified = new IOException(Failures.words(unusable), unusable);
+      discard(taken);
+      verificationFailure = new IOException(Failures.describe(unusable), unusable);
       archive.discardSnapshot(taken.unverified().getId());
-      throw unverified;
+      throw verificationFailure;
     }
     verified = withPrecedingEntries(verified);
     archive.putManifest(verified);
     guard.advance(ArchiveEnd.of(verified));
-    forget(taken);
+    discard(taken);
     LOG.atInfo()
         .addKeyValue("backup", verified.getId())
         .addKeyValue("revision", verified.getRevision())
         .addKeyValue("bytes", verified.getStoredBytes())
         .addKeyValue("path", archive.location())
         .log("stored and verified a backup");
-    list();
+    refreshBackups();
   }
 
   /// A verified snapshot must become a backup even if its cluster was lost in the meantime.
@@ -257,26 +257,26 @@ final class SnapshotTaker {
     }
   }
 
-  private void forget(Upload taken) throws IOException {
+  private void discard(Upload taken) throws IOException {
     upload = null;
     taken.work().close();
   }
 
   private boolean isPruned(Instant now) {
-    return backups.getFirst().getId().equals(cleanedBefore)
-        && policy.retention().kept(backups, now).size() == backups.size();
+    return backups.getFirst().getId().equals(prunedBeforeId)
+        && policy.retention().backupsToKeep(backups, now).size() == backups.size();
   }
 
-  private void removeOld(Instant now) throws IOException {
+  private void pruneExpired(Instant now) throws IOException {
     if (policy.paused() || backups.isEmpty() || isPruned(now)) {
       return;
     }
-    list(); // a backup that retention would keep may have been deleted
-    List<Manifest> kept = policy.retention().kept(backups, now);
+    refreshBackups(); // a backup that retention would keep may have been deleted
+    List<Manifest> kept = policy.retention().backupsToKeep(backups, now);
     if (!kept.isEmpty()) {
       archive.prune(kept, backups.stream().filter(backup -> !kept.contains(backup)).toList());
       backups = kept;
-      cleanedBefore = kept.getFirst().getId();
+      prunedBeforeId = kept.getFirst().getId();
     }
   }
 }

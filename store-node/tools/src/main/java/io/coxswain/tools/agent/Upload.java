@@ -22,7 +22,7 @@ record Upload(Scratch work, Manifest unverified, HashKVResponse hash) {
   private static final String PACKED = "packed";
 
   /// @param manifest prefilled with the fields that cannot be derived from the snapshot
-  static Upload take(
+  static Upload takeSnapshot(
       Source source, Archive archive, Scratch work, Manifest.Builder manifest, InstantSource clock)
       throws IOException {
     Instant began = clock.instant();
@@ -33,8 +33,8 @@ record Upload(Scratch work, Manifest unverified, HashKVResponse hash) {
     }
     manifest
         .setId(Archive.idAt(began))
-        .setBeganAt(Times.stamp(began))
-        .setTakenAt(Times.stamp(clock.instant()))
+        .setBeganAt(Times.toTimestamp(began))
+        .setTakenAt(Times.toTimestamp(clock.instant()))
         .setKeyId(archive.keyId());
     archive.pack(manifest.getId(), file, work.file(PACKED));
     manifest
@@ -51,7 +51,7 @@ record Upload(Scratch work, Manifest unverified, HashKVResponse hash) {
 
   /// Downloads the stored snapshot, loads it, and compares its hash with the cluster's.
   Manifest verify(Archive archive, Replica.Loader replicas) throws IOException {
-    try (Scratch check = work.child()) {
+    try (Scratch check = work.createChild()) {
       archive.getSnapshot(unverified, check.file(FILE));
       try (Replica replica = replicas.load(check.file(FILE), check.file("state"))) {
         HashKVResponse found = replica.hash(hash.getHashRevision());

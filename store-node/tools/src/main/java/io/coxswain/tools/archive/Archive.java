@@ -52,7 +52,7 @@ public final class Archive {
 
   /// The id of a backup that begins now.
   public static String idAt(Instant now) {
-    return Manifests.TIME.format(now);
+    return Manifests.ID_FORMAT.format(now);
   }
 
   public String clusterId() {
@@ -65,7 +65,7 @@ public final class Archive {
   }
 
   public String location() {
-    return store.locate(directory);
+    return store.locationOf(directory);
   }
 
   /// See [Codec#keyId()].
@@ -148,7 +148,7 @@ public final class Archive {
   }
 
   private void get(String key, Path file) throws IOException {
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       store.get(key, work.file("stored"));
       codec.decode(key, work.file("stored"), file);
     }
@@ -157,14 +157,14 @@ public final class Archive {
   /// @param batches a file of length-delimited batches with the entries from `first` to `last`
   public void putSegment(long first, long last, Path batches) throws IOException {
     String key = log + Segment.of(first, last, codec).name();
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       codec.encode(key, batches, work.file("stored"));
       store.put(key, work.file("stored"));
     }
   }
 
   SegmentReader open(Segment segment) throws IOException {
-    Scratch work = scratch.child();
+    Scratch work = scratch.createChild();
     try {
       get(log + segment.name(), work.file("batches"));
       return new SegmentReader(this, segment, work, work.file("batches"));
@@ -179,7 +179,7 @@ public final class Archive {
     List<Segment> found = new ArrayList<>();
     store.visit(
         log,
-        Segment.digits(index),
+        Segment.paddedIndex(index),
         name -> {
           Segment.parse(name).ifPresent(found::add);
           return true;
@@ -221,7 +221,7 @@ public final class Archive {
     String oldest = kept.stream().map(Manifest::getId).min(Comparator.naturalOrder()).orElseThrow();
     // Reverse order deletes each manifest before its snapshot.
     for (String name : store.list(snapshots).reversed()) {
-      Matcher id = Manifests.OF_A_BACKUP.matcher(name);
+      Matcher id = Manifests.BACKUP_OBJECT_NAME.matcher(name);
       if (id.matches() && (id.group(1).compareTo(oldest) < 0 || expiredIds.contains(id.group(1)))) {
         store.delete(snapshots + name);
       }

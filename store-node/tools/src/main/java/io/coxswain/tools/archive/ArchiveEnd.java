@@ -37,9 +37,9 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
 
   /// Computes the archive's end from its manifests and its last segments.
   public static ArchiveEnd of(Archive archive, List<Manifest> backups) throws IOException {
-    ArchiveEnd end = backups.stream().map(ArchiveEnd::of).reduce(EMPTY, ArchiveEnd::after);
-    for (Segment segment : lastOf(archive.segmentsFrom(end.index()))) {
-      end = end.after(archive, segment);
+    ArchiveEnd end = backups.stream().map(ArchiveEnd::of).reduce(EMPTY, ArchiveEnd::merge);
+    for (Segment segment : trailingSegments(archive.segmentsFrom(end.index()))) {
+      end = end.merge(archive, segment);
     }
     return end;
   }
@@ -52,7 +52,7 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
         .collect(Collectors.toSet());
   }
 
-  private static List<Segment> lastOf(List<Segment> segments) {
+  private static List<Segment> trailingSegments(List<Segment> segments) {
     int from = segments.size();
     while (from > Math.max(0, segments.size() - SEGMENTS_MAX)) {
       from--;
@@ -63,11 +63,11 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
     return segments.subList(from, segments.size());
   }
 
-  private ArchiveEnd after(Archive archive, Segment segment) throws IOException {
+  private ArchiveEnd merge(Archive archive, Segment segment) throws IOException {
     ArchiveEnd end = this;
     try (SegmentReader reader = archive.open(segment)) {
       for (LogBatch batch = reader.next(); batch != null; batch = reader.next()) {
-        end = end.after(batch);
+        end = end.merge(batch);
       }
       return end;
     } catch (StorageFailure | FormatTooNew refused) {
@@ -82,11 +82,11 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
     }
   }
 
-  private ArchiveEnd after(LogBatch batch) {
+  private ArchiveEnd merge(LogBatch batch) {
     long last = batch.getFirstIndex() + batch.getEntriesCount() - 1;
     LogDigest before =
         batch.getPrecedingCount() > 0 ? new LogDigest(batch.getPrecedingList()) : digest;
-    return after(
+    return merge(
         new ArchiveEnd(
             last,
             batch.getRevision(),
@@ -95,7 +95,7 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
   }
 
   /// Merges two positions of one history into the later one.
-  public ArchiveEnd after(ArchiveEnd other) {
+  public ArchiveEnd merge(ArchiveEnd other) {
     boolean later = other.index > index && !other.digest.ranges().isEmpty();
     return new ArchiveEnd(
         Math.max(index, other.index),

@@ -19,7 +19,7 @@ public record ChainReplay(Archive archive, Replica.Loader replicas, Scratch scra
     if (chain.end() < index) {
       throw new IOException("the segment with entry %d is missing".formatted(chain.end() + 1));
     }
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       Path file = work.file("snapshot");
       archive.getSnapshot(base, file);
       try (Replica replica = replicas.load(file, work.file("state"))) {

@@ -29,7 +29,7 @@ public record LogScan(
   /// A revision that the cluster had reached by that time.
   public record Point(long revision, Instant time) {
     static Point of(Manifest backup) {
-      return new Point(backup.getRevision(), Times.instant(backup.getTakenAt()));
+      return new Point(backup.getRevision(), Times.toInstant(backup.getTakenAt()));
     }
   }
 
@@ -82,7 +82,7 @@ public record LogScan(
                 next.map(Point::of),
                 run.problem().orElse("the Raft log was not archived")));
       }
-      if (next.isEmpty() || !target.mayBeginWith(next.get())) {
+      if (next.isEmpty() || !target.canStartFrom(next.get())) {
         return new Coverage(
             Point.of(backups.getFirst()), run.end(), run.reachedUntil() || next.isPresent(), gaps);
       }
@@ -110,7 +110,7 @@ public record LogScan(
     if (backups.stream().noneMatch(backup -> backup.getKeyId().equals(archive.keyId()))) {
       archive.requireKeyOf(backups.getLast());
     }
-    if (!target.mayBeginWith(backups.getFirst())) {
+    if (!target.canStartFrom(backups.getFirst())) {
       throw new IOException(
           "the period ends before the oldest backup; choose a time after "
               + Point.of(backups.getFirst()).time());
@@ -126,29 +126,29 @@ public record LogScan(
     if (segments.isEmpty()) {
       return new Run(base.getIndex(), Point.of(base), false, problem);
     }
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       Path file = work.file("snapshot");
       progress.accept("loading backup " + base.getId());
       try {
         archive.getSnapshot(base, file);
       } catch (IOException unreadable) {
         return new Run(
-            base.getIndex(), Point.of(base), false, Optional.of(Failures.words(unreadable)));
+            base.getIndex(), Point.of(base), false, Optional.of(Failures.describe(unreadable)));
       }
       try (Replica state = replicas.load(file, work.file("state"))) {
         Files.delete(file);
         Replay replay = new Replay(archive, base, state, target, Long.MAX_VALUE);
         try {
           for (int i = 0; i < segments.size() && !replay.isFinished(); i++) {
-            progress.accept("replaying the Raft log at " + replay.moment());
+            progress.accept("replaying the Raft log at " + replay.asOf());
             replay.apply(segments.get(i), applier);
           }
         } catch (IOException unreadable) {
-          problem = Optional.of(Failures.words(unreadable));
+          problem = Optional.of(Failures.describe(unreadable));
         }
         return new Run(
             state.index(),
-            new Point(state.revision(), replay.moment()),
+            new Point(state.revision(), replay.asOf()),
             replay.isFinished(),
             problem.filter(_ -> !replay.isFinished()));
       }

@@ -62,8 +62,8 @@ record ManifestFormat(String clusterId, Codec codec) {
     }
     // The start time in the object's name is authenticated with the snapshot. Use it as a lower
     // bound, so that an edited manifest cannot make new data look older.
-    if (Timestamps.compare(manifest.getTakenAt(), Times.stamp(began)) < 0) {
-      read.setTakenAt(Times.stamp(began));
+    if (Timestamps.compare(manifest.getTakenAt(), Times.toTimestamp(began)) < 0) {
+      read.setTakenAt(Times.toTimestamp(began));
     }
     return read.setClusterName(printable(manifest.getClusterName()))
         .setKeyId(printable(manifest.getKeyId()))

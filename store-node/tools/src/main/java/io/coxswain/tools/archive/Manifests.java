@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
 /// The manifests of one archive. They never change, so each is fetched once. Thread-safe.
 final class Manifests {
   /// The format of a backup ID, which is the backup's start time.
-  static final DateTimeFormatter TIME =
+  static final DateTimeFormatter ID_FORMAT =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
   /// Matches the name of any object of a backup. Group 1 is the backup ID.
-  static final Pattern OF_A_BACKUP = Pattern.compile("(\\d{8}T[\\d.]{10}Z)\\..+");
+  static final Pattern BACKUP_OBJECT_NAME = Pattern.compile("(\\d{8}T[\\d.]{10}Z)\\..+");
 
   private static final Logger LOG = LoggerFactory.getLogger(Manifests.class);
   private static final String SUFFIX = ".json";
@@ -69,7 +69,7 @@ final class Manifests {
     rejected.keySet().retainAll(Set.copyOf(names));
     List<Manifest> found = new ArrayList<>();
     for (String name : names) {
-      Matcher id = OF_A_BACKUP.matcher(name);
+      Matcher id = BACKUP_OBJECT_NAME.matcher(name);
       if (id.matches() && name.equals(id.group(1) + SUFFIX)) {
         if (!accepted.containsKey(name) && !rejected.containsKey(name)) {
           decode(name, id.group(1), fetch(name));
@@ -82,7 +82,7 @@ final class Manifests {
 
   /// Downloads a manifest. A failed download is not cached, because the manifest may be valid.
   private byte[] fetch(String name) throws IOException {
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       store.get(directory + name, work.file("manifest"));
       try (InputStream in = Files.newInputStream(work.file("manifest"))) {
         return in.readNBytes(ManifestFormat.BYTES_MAX + 1);
@@ -92,11 +92,12 @@ final class Manifests {
 
   private void decode(String name, String id, byte[] json) {
     try {
-      accepted.put(name, format.decode(directory + name, id, TIME.parse(id, Instant::from), json));
+      accepted.put(
+          name, format.decode(directory + name, id, ID_FORMAT.parse(id, Instant::from), json));
     } catch (IOException | DateTimeParseException unusable) {
       rejected.put(name, new Rejected(id, unusable));
       LOG.atWarn()
-          .addKeyValue("path", store.locate(directory + name))
+          .addKeyValue("path", store.locationOf(directory + name))
           .addKeyValue("reason", unusable.getMessage())
           .log("ignoring a backup because its manifest cannot be used");
     }
@@ -108,7 +109,7 @@ final class Manifests {
   }
 
   void put(Manifest manifest) throws IOException {
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       String key = directory + manifest.getId() + SUFFIX;
       store.put(key, Files.writeString(work.file("manifest"), format.encode(key, manifest)));
     }

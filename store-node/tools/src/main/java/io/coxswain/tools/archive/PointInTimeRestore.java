@@ -21,9 +21,9 @@ public final class PointInTimeRestore {
   /// Describes the state in the snapshot file.
   ///
   /// @param base the backup that the replay started from
-  /// @param moment the state contains no write after this time
+  /// @param asOf the state contains no write after this time
   /// @param endsEarly whether the archive ends before the target time
-  public record Result(Manifest base, long revision, Instant moment, boolean endsEarly) {}
+  public record Result(Manifest base, long revision, Instant asOf, boolean endsEarly) {}
 
   /// @param progress receives a message for each step
   public PointInTimeRestore(Archive archive, RecoveryTarget target, Consumer<String> progress) {
@@ -37,8 +37,8 @@ public final class PointInTimeRestore {
   public Result run(Replica.Loader replicas, Scratch scratch, Path file) throws IOException {
     List<Manifest> backups = archive.backups();
     Manifest base = fetchBase(backups, file);
-    if (target.isBackupAlone()) {
-      return new Result(base, base.getRevision(), Times.instant(base.getTakenAt()), false);
+    if (target.isSnapshotOnly()) {
+      return new Result(base, base.getRevision(), Times.toInstant(base.getTakenAt()), false);
     }
     return replay(
         backups,
@@ -56,16 +56,16 @@ public final class PointInTimeRestore {
 
   /// Uses the rebuilt state, which is deleted afterwards.
   public interface StateReader {
-    /// @param moment the state contains no write after this time
+    /// @param asOf the state contains no write after this time
     /// @param reachedTarget false if the archived log ends before the target time
-    void read(Replica state, Instant moment, boolean reachedTarget) throws IOException;
+    void read(Replica state, Instant asOf, boolean reachedTarget) throws IOException;
   }
 
   /// Passes the state at the target's time or revision to `reader`, without writing a snapshot file.
   public void read(Replica.Loader replicas, Scratch scratch, StateReader reader)
       throws IOException {
     List<Manifest> backups = archive.backups();
-    try (Scratch work = scratch.child()) {
+    try (Scratch work = scratch.createChild()) {
       Path file = work.file("snapshot");
       var _ =
           replay(
@@ -74,9 +74,9 @@ public final class PointInTimeRestore {
               replicas,
               work,
               file,
-              (state, moment, reachedTarget) -> {
+              (state, asOf, reachedTarget) -> {
                 Files.delete(file);
-                reader.read(state, moment, reachedTarget);
+                reader.read(state, asOf, reachedTarget);
               });
     }
   }
@@ -99,10 +99,10 @@ public final class PointInTimeRestore {
       StateReader reader)
       throws IOException {
     Archive.Chain chain = archive.chainAfter(base.getIndex());
-    Optional<Manifest> beyond =
+    Optional<Manifest> backupAfterGap =
         backups.stream().filter(later -> later.getIndex() > chain.end()).findFirst();
     progress.accept("loading backup " + base.getId());
-    try (Scratch work = scratch.child();
+    try (Scratch work = scratch.createChild();
         Replica replica = replicas.load(file, work.file("state"))) {
       Replay replay = new Replay(archive, base, replica, target, Long.MAX_VALUE);
       List<Segment> segments = chain.segments();
@@ -111,16 +111,16 @@ public final class PointInTimeRestore {
         replay.apply(segments.get(i));
       }
       if (!replay.hasReachedTarget()) {
-        requireEndOfArchive(chain, beyond, replica.revision(), replay.moment());
+        requireEndOfArchive(chain, backupAfterGap, replica.revision(), replay.asOf());
       }
-      reader.read(replica, replay.moment(), replay.hasReachedTarget());
+      reader.read(replica, replay.asOf(), replay.hasReachedTarget());
       boolean endsEarly = target.time().isPresent() && !replay.hasReachedTarget();
-      return new Result(base, replica.revision(), replay.moment(), endsEarly);
+      return new Result(base, replica.revision(), replay.asOf(), endsEarly);
     }
   }
 
   private Manifest chooseBase(List<Manifest> backups) throws IOException {
-    Optional<Manifest> base = backups.reversed().stream().filter(target::mayBeginWith).findFirst();
+    Optional<Manifest> base = backups.reversed().stream().filter(target::canStartFrom).findFirst();
     for (Manifests.Rejected other : archive.rejected()) {
       if (base.isEmpty() || target.prefers(other.id(), base.get())) {
         other.requireKnownFormat();
@@ -131,25 +131,25 @@ public final class PointInTimeRestore {
           "%s has snapshots of several incarnations of the cluster, which were copied into one directory; name the backup to restore"
               .formatted(archive.location()));
     }
-    return base.orElseThrow(() -> noBase(backups));
+    return base.orElseThrow(() -> noBackupError(backups));
   }
 
   /// Handles a log that ended before the target. Throws if an exact revision was requested, or if
   /// the archive shows that the cluster had later writes.
   private void requireEndOfArchive(
-      Archive.Chain chain, Optional<Manifest> beyond, long revision, Instant moment)
+      Archive.Chain chain, Optional<Manifest> backupAfterGap, long revision, Instant asOf)
       throws IOException {
     Optional<String> later =
-        beyond
+        backupAfterGap
             .map(next -> "the next restorable point is backup " + describe(next))
             .or(() ->
                 Optional.of("the segment with entry %d is missing".formatted(chain.end() + 1))
                     .filter(_ -> chain.broken()))
-            .or(() -> rejectedAfter(moment));
+            .or(() -> rejectedAfter(asOf));
     if (later.isPresent() || target.revision().isPresent()) {
       throw new IOException(
           "the recovery target cannot be restored: the archived Raft log in %s ends at revision %d, %s%s; to give up any later writes, restore that revision"
-              .formatted(archive.location(), revision, moment, later.map("; "::concat).orElse("")));
+              .formatted(archive.location(), revision, asOf, later.map("; "::concat).orElse("")));
     }
   }
 
@@ -161,10 +161,10 @@ public final class PointInTimeRestore {
         .map(Manifests.Rejected::describe);
   }
 
-  private IOException noBase(List<Manifest> backups) {
+  private IOException noBackupError(List<Manifest> backups) {
     String wanted =
         target.backup().map(id -> " " + id).orElse("")
-            + (target.isBackupAlone() ? "" : " from before the recovery target");
+            + (target.isSnapshotOnly() ? "" : " from before the recovery target");
     return new IOException(
         "%s has no backup%s%s%s"
             .formatted(
@@ -179,6 +179,6 @@ public final class PointInTimeRestore {
 
   private static String describe(Manifest backup) {
     return "%s (revision %d, %s)"
-        .formatted(backup.getId(), backup.getRevision(), Times.instant(backup.getTakenAt()));
+        .formatted(backup.getId(), backup.getRevision(), Times.toInstant(backup.getTakenAt()));
   }
 }

@@ -17,12 +17,12 @@ public record RecoveryTarget(
   public static final RecoveryTarget LATEST =
       new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.empty());
 
-  boolean isBackupAlone() {
+  boolean isSnapshotOnly() {
     return backup.isPresent() && time.isEmpty() && revision.isEmpty();
   }
 
   boolean allows(Timestamp moment) {
-    return time.filter(Times.instant(moment)::isAfter).isEmpty();
+    return time.filter(Times.toInstant(moment)::isAfter).isEmpty();
   }
 
   long revisionMax() {
@@ -37,7 +37,7 @@ public record RecoveryTarget(
         && time.filter(wanted -> id.compareTo(Archive.idAt(wanted)) > 0).isEmpty();
   }
 
-  boolean mayBeginWith(Manifest snapshot) {
+  boolean canStartFrom(Manifest snapshot) {
     return backup.orElse(snapshot.getId()).equals(snapshot.getId())
         && allows(snapshot.getTakenAt())
         && snapshot.getRevision() <= revisionMax();

@@ -16,7 +16,7 @@ final class Replay {
   private final Replica replica;
   private final RecoveryTarget target;
   private final long indexMax;
-  private Instant moment;
+  private Instant asOf;
   private boolean pastTargetTime;
 
   /// The digest of the entries up to the replica's index.
@@ -27,7 +27,7 @@ final class Replay {
 
   /// Whether the replica is past the entry that assigned the incarnation ID. Every later batch must
   /// then record that ID.
-  private boolean raised;
+  private boolean incarnationAssigned;
 
   /// @param replica loaded from `base`
   /// @param indexMax the last entry to apply, if the target is not reached before
@@ -42,21 +42,21 @@ final class Replay {
     this.replica = replica;
     this.target = target;
     this.indexMax = indexMax;
-    this.moment = Times.instant(base.getTakenAt());
+    this.asOf = Times.toInstant(base.getTakenAt());
     this.digest = new LogDigest(base.getPrecedingList());
     this.incarnation = base.getIncarnation();
-    this.raised = incarnation != 0;
+    this.incarnationAssigned = incarnation != 0;
   }
 
   /// The time of the replica's state: it contains no later write.
-  Instant moment() {
-    return moment;
+  Instant asOf() {
+    return asOf;
   }
 
   boolean hasReachedTarget() {
     return pastTargetTime
         || replica.revision() == target.revisionMax()
-        || target.time().equals(Optional.of(moment));
+        || target.time().equals(Optional.of(asOf));
   }
 
   /// Whether no further entry may be applied.
@@ -100,11 +100,11 @@ final class Replay {
     while (replica.index() < last && !isFinished()) {
       int from = (int) (replica.index() + 1 - batch.getFirstIndex());
       int to = (int) (Math.min(last, indexMax) + 1 - batch.getFirstIndex());
-      List<ByteString> entries = nextStep(batch.getEntriesList().subList(from, to));
+      List<ByteString> entries = entriesWithinTarget(batch.getEntriesList().subList(from, to));
       long before = replica.revision();
       digest = digest.append(replica.index() + 1, entries);
-      applier.apply(replica, entries, Times.instant(batch.getReadAt()));
-      moment = Times.instant(batch.getReadAt());
+      applier.apply(replica, entries, Times.toInstant(batch.getReadAt()));
+      asOf = Times.toInstant(batch.getReadAt());
       requireNotPastTarget(before);
     }
     if (replica.index() == last
@@ -119,11 +119,11 @@ final class Replay {
   /// Returns the longest prefix of `entries` that cannot pass the target revision, but at least one
   /// entry. An entry of a standby or an import can create many revisions, so its size in bytes
   /// serves as the upper bound.
-  private List<ByteString> nextStep(List<ByteString> entries) {
-    long room = target.revisionMax() - replica.revision();
+  private List<ByteString> entriesWithinTarget(List<ByteString> entries) {
+    long revisionsLeft = target.revisionMax() - replica.revision();
     for (int i = 0; i < entries.size(); i++) {
-      room -= entries.get(i).size();
-      if (room < 0) {
+      revisionsLeft -= entries.get(i).size();
+      if (revisionsLeft < 0) {
         return entries.subList(0, Math.max(i, 1));
       }
     }
@@ -139,7 +139,7 @@ final class Replay {
   }
 
   private void checkIncarnation(Segment segment, LogBatch batch) throws Mismatch {
-    if (batch.getIncarnation() == 0 && !raised) {
+    if (batch.getIncarnation() == 0 && !incarnationAssigned) {
       return;
     }
     if (incarnation != 0 && batch.getIncarnation() != incarnation) {
@@ -148,7 +148,7 @@ final class Replay {
     incarnation = batch.getIncarnation();
     // A lagging agent can record the incarnation ID on entries from before the feature level was
     // raised. Only a batch with a revision shows that the agent had caught up.
-    raised |= batch.getRevision() != 0;
+    incarnationAssigned |= batch.getRevision() != 0;
   }
 
   private void checkPredecessor(Segment segment, LogBatch batch) throws Mismatch {

@@ -18,7 +18,7 @@ import java.util.Optional;
 ///     window is kept too.
 public record Retention(int count, Optional<Duration> age) {
   /// Returns the backups to keep. The argument and the result are ordered oldest first.
-  public List<Manifest> kept(List<Manifest> backups, Instant now) {
+  public List<Manifest> backupsToKeep(List<Manifest> backups, Instant now) {
     Instant horizon = age.map(now::minus).orElse(Instant.MIN);
     int limit = Math.max(1, count);
     List<Manifest> kept = new ArrayList<>();
@@ -32,7 +32,7 @@ public record Retention(int count, Optional<Duration> age) {
         gaps++;
         kept.add(backup);
       }
-      if (regular == limit || Times.instant(kept.getLast().getTakenAt()).isBefore(horizon)) {
+      if (regular == limit || Times.toInstant(kept.getLast().getTakenAt()).isBefore(horizon)) {
         break;
       }
     }

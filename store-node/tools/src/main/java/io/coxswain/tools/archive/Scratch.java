@@ -13,7 +13,7 @@ public record Scratch(Path directory) implements Closeable {
   private static final String PREFIX = "coxswain-scratch-";
 
   /// Creates a scratch directory below `parent`.
-  public static Scratch in(Path parent) throws IOException {
+  public static Scratch createIn(Path parent) throws IOException {
     return new Scratch(Files.createTempDirectory(Files.createDirectories(parent), PREFIX));
   }
 
@@ -28,8 +28,8 @@ public record Scratch(Path directory) implements Closeable {
   }
 
   /// Creates a scratch directory inside this one.
-  public Scratch child() throws IOException {
-    return in(directory);
+  public Scratch createChild() throws IOException {
+    return createIn(directory);
   }
 
   public Path file(String name) {

@@ -12,7 +12,9 @@ record Segment(String name, long first, long last) {
 
   static Segment of(long first, long last, Codec codec) {
     return new Segment(
-        "%s-%s.log%s".formatted(digits(last), digits(first), codec.suffix()), first, last);
+        "%s-%s.log%s".formatted(paddedIndex(last), paddedIndex(first), codec.suffix()),
+        first,
+        last);
   }
 
   /// Returns empty if the name is not that of a segment.
@@ -23,7 +25,7 @@ record Segment(String name, long first, long last) {
             new Segment(name, Long.parseLong(parts.group(2)), Long.parseLong(parts.group(1))));
   }
 
-  static String digits(long index) {
+  static String paddedIndex(long index) {
     return String.format(Locale.ROOT, "%018d", index);
   }
 }

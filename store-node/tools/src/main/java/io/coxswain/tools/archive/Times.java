@@ -8,11 +8,11 @@ import java.time.Instant;
 public final class Times {
   private Times() {}
 
-  public static Timestamp stamp(Instant time) {
+  public static Timestamp toTimestamp(Instant time) {
     return Timestamps.fromMillis(time.toEpochMilli());
   }
 
-  public static Instant instant(Timestamp stamp) {
+  public static Instant toInstant(Timestamp stamp) {
     return Instant.ofEpochMilli(Timestamps.toMillis(stamp));
   }
 }

@@ -20,15 +20,15 @@ record ArchiveSelector(@Nullable String clusterId, @Nullable String backup) {
     if (all.isEmpty()) {
       throw new IOException(
           "there is no backup in %s; check that the prefix is the parent of the cluster ID directories"
-              .formatted(store.locate("")));
+              .formatted(store.locationOf("")));
     }
-    List<Archive> meant = all.stream().filter(this::matchesClusterId).toList();
-    if (meant.size() == 1) {
-      return meant.getFirst();
+    List<Archive> matching = all.stream().filter(this::matchesClusterId).toList();
+    if (matching.size() == 1) {
+      return matching.getFirst();
     }
-    boolean oneCluster = meant.stream().map(Archive::clusterId).distinct().count() == 1;
+    boolean oneCluster = matching.stream().map(Archive::clusterId).distinct().count() == 1;
     List<String> known = new ArrayList<>();
-    for (Archive one : oneCluster ? meant : all) {
+    for (Archive one : oneCluster ? matching : all) {
       if (oneCluster && one.backups().stream().anyMatch(found -> found.getId().equals(backup))) {
         return one;
       }
@@ -47,7 +47,7 @@ record ArchiveSelector(@Nullable String clusterId, @Nullable String backup) {
                     ? "the cluster was bootstrapped again or rolled back; name a backup, or specify"
                         + " one of its histories as the cluster ID"
                     : "specify one of the cluster IDs",
-                store.locate(""),
+                store.locationOf(""),
                 String.join(", ", known)));
   }
 

@@ -75,8 +75,8 @@ public final class Commands {
         .setErr(new PrintWriter(System.err, true, UTF_8))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExpandAtFiles(false)
-        .registerConverter(Schedule.class, Commands::schedule)
-        .registerConverter(Duration.class, Commands::duration)
+        .registerConverter(Schedule.class, Commands::parseSchedule)
+        .registerConverter(Duration.class, Commands::parseDuration)
         .setParameterExceptionHandler((wrong, _) ->
             fail(
                 "%s (see %s --help)"
@@ -84,12 +84,12 @@ public final class Commands {
                         wrong.getMessage(),
                         wrong.getCommandLine().getCommandSpec().qualifiedName())))
         .setExecutionExceptionHandler((failed, command, _) -> {
-          command.getErr().println(SafeText.document(Failures.words(failed)));
+          command.getErr().println(SafeText.document(Failures.describe(failed)));
           return 1;
         });
   }
 
-  private static Schedule schedule(String text) {
+  private static Schedule parseSchedule(String text) {
     try {
       return new Schedule(text);
     } catch (IllegalArgumentException wrong) {
@@ -97,7 +97,7 @@ public final class Commands {
     }
   }
 
-  private static Duration duration(String text) {
+  private static Duration parseDuration(String text) {
     if (!text.matches("[1-9]\\d{0,4}[hd]")) {
       throw new CommandLine.TypeConversionException(
           "expected a number of hours or days, such as 36h or 14d");
@@ -105,13 +105,13 @@ public final class Commands {
     return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
   }
 
-  static int fail(String why) {
-    System.err.println(SafeText.document(why));
+  static int fail(String message) {
+    System.err.println(SafeText.document(message));
     return 1;
   }
 
   /// Halts the process, which must not appear healthy after a worker thread has crashed.
-  static void die(Thread thread, Throwable error) {
+  static void haltOnCrash(Thread thread, Throwable error) {
     Runtime.getRuntime()
         .halt(fail("exiting because the thread " + thread.getName() + " crashed: " + error));
   }

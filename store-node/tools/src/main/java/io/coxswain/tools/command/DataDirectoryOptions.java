@@ -40,7 +40,7 @@ final class DataDirectoryOptions implements SnapshotSource {
   @Nullable Long term;
 
   @Override
-  public Scratch scratch() throws IOException {
+  public Scratch openScratch() throws IOException {
     return scratch.open();
   }
 
@@ -49,10 +49,10 @@ final class DataDirectoryOptions implements SnapshotSource {
     if (beforeIndex == null ? term != null : beforeIndex < 1) {
       throw new IOException("--before-index must be the index in the member's error, 1 or higher");
     }
-    progress.tell("reading " + dataDir);
-    try (Scratch copy = space.child();
+    progress.report("reading " + dataDir);
+    try (Scratch copy = space.createChild();
         OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-      String words =
+      String description =
           ToolSupport.exportDataDirectory(
               dataDir,
               Optional.ofNullable(walDir),
@@ -60,7 +60,7 @@ final class DataDirectoryOptions implements SnapshotSource {
               optional(term),
               copy.directory().toAbsolutePath(),
               out);
-      return new Fetched(words, 0);
+      return new Fetched(description, 0);
     }
   }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
             + " Exits with 2 if a finding is harmful or the diagnosis is incomplete.")
 final class DiagnoseCommand implements Callable<Integer> {
   private static final int TEXT_CHARS_MAX = 4096;
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
   @Mixin EndpointOptions cluster = new EndpointOptions();
 
@@ -70,11 +70,11 @@ final class DiagnoseCommand implements Callable<Integer> {
         try {
           return connection.call(member ->
               AdminGrpc.newBlockingStub(member)
-                  .withDeadlineAfter(CALL_MAX)
+                  .withDeadlineAfter(CALL_TIMEOUT)
                   .describe(DescribeRequest.getDefaultInstance()));
-        } catch (IOException silent) {
+        } catch (IOException failed) {
           if (tried == cluster.urls.size()) {
-            throw silent;
+            throw failed;
           }
         }
       }

@@ -32,6 +32,6 @@ final class EndpointOptions {
   @Nullable String serverName;
 
   Endpoints endpoints() {
-    return new Endpoints(urls, ClientCredentials.in(credentials), serverName);
+    return new Endpoints(urls, ClientCredentials.fromDirectory(credentials), serverName);
   }
 }

@@ -20,12 +20,12 @@ final class ExportOptions {
     if (Files.exists(out)) {
       return Commands.fail(out + " already exists; remove it or choose another --out");
     }
-    try (Scratch scratch = source.scratch()) {
+    try (Scratch scratch = source.openScratch()) {
       Path file = scratch.file("snapshot");
-      String words = source.fetch(scratch, file, new Progress()).words();
+      String description = source.fetch(scratch, file, new Progress()).description();
       Files.move(
           Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")), out);
-      System.out.println(out + " contains " + words);
+      System.out.println(out + " contains " + description);
     }
     return 0;
   }

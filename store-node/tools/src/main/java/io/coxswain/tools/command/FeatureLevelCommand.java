@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
         "Show the cluster's feature level and the level that each listed member supports, or raise"
             + " it after an upgrade. See docs/upgrade.md.")
 final class FeatureLevelCommand implements Callable<Integer> {
-  private static final Duration DESCRIBE_MAX = Duration.ofSeconds(10);
+  private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
 
   /// Raising the level takes a linearizable read, a request to every member and a write.
-  private static final Duration RAISE_MAX = Duration.ofMinutes(2);
+  private static final Duration RAISE_TIMEOUT = Duration.ofMinutes(2);
 
   @Mixin EndpointOptions cluster = new EndpointOptions();
 
@@ -52,7 +52,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
             connection
                 .call(channel ->
                     AdminGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(DESCRIBE_MAX)
+                        .withDeadlineAfter(DESCRIBE_TIMEOUT)
                         .describe(DescribeRequest.getDefaultInstance()))
                 .getIdentity();
         System.out.printf(
@@ -63,7 +63,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
             member.getFeatureLevel(),
             Math.max(1, member.getClusterFeatureLevel()));
       } catch (IOException failed) {
-        exitCode = Commands.fail(Failures.words(failed));
+        exitCode = Commands.fail(Failures.describe(failed));
       }
     }
     return exitCode;
@@ -77,7 +77,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
           connection
               .call(channel ->
                   AdminGrpc.newBlockingStub(channel)
-                      .withDeadlineAfter(RAISE_MAX)
+                      .withDeadlineAfter(RAISE_TIMEOUT)
                       .raiseFeatureLevel(RaiseFeatureLevelRequest.getDefaultInstance()))
               .getLevel();
       System.out.printf("The cluster is at feature level %d.%n", level);

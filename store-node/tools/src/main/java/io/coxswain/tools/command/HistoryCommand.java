@@ -73,13 +73,15 @@ final class HistoryCommand implements Callable<Integer> {
       throw new IOException("the key is empty; add --prefix to list the changes of all keys");
     }
     KeyRange range =
-        prefix ? KeyRange.ofPrefix(KeyText.parse(key)) : KeyRange.one(KeyText.parse(key));
+        prefix ? KeyRange.ofPrefix(KeyText.parse(key)) : KeyRange.ofKey(KeyText.parse(key));
     Optional<Instant> end =
-        until == null ? Optional.empty() : Optional.of(TimeArguments.timeOrAge("--until", until));
+        until == null
+            ? Optional.empty()
+            : Optional.of(TimeArguments.parseTimeOrAge("--until", until));
     Instant start =
         since == null
             ? end.orElseGet(Instant::now).truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(1))
-            : TimeArguments.timeOrAge("--since", since);
+            : TimeArguments.parseTimeOrAge("--since", since);
     TimeArguments.requirePast(start);
     if (end.filter(start::isAfter).isPresent()) {
       throw new IOException("--since must be earlier than --until");

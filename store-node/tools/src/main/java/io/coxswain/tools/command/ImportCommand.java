@@ -90,18 +90,18 @@ final class ImportCommand implements Callable<Integer> {
     }
     Journal journal = new Journal(directory.resolve("journal"));
     FirstSnapshot snapshot = new FirstSnapshot(directory);
-    Remote etcd = etcd();
+    Remote etcd = newEtcdClient();
     Feed feed =
         learnerUrl == null
-            ? new CopyFeed(etcd, etcd(), journal)
+            ? new CopyFeed(etcd, newEtcdClient(), journal)
             : new LearnerFeed(
-                etcd(),
+                newEtcdClient(),
                 journal,
                 snapshot,
                 new LearnerFeed.Address(
                     learnerUrl,
-                    listen.at(Objects.requireNonNullElse(learnerPort, learnerUrl.getPort())),
-                    ClientCredentials.in(learnerCredentials)));
+                    listen.withPort(Objects.requireNonNullElse(learnerPort, learnerUrl.getPort())),
+                    ClientCredentials.fromDirectory(learnerCredentials)));
     Importer importer =
         new Importer(
             etcd,
@@ -109,17 +109,18 @@ final class ImportCommand implements Callable<Integer> {
             feed,
             snapshot,
             journal);
-    try (StatusServer server = new StatusServer(listen.at(port), importer::report)) {
-      server.takeRequests(token, importer::requestSwitch);
+    try (StatusServer server = new StatusServer(listen.withPort(port), importer::report)) {
+      server.acceptRequests(token, importer::requestSwitchover);
       Runtime.getRuntime().addShutdownHook(new Thread(importer::stop));
-      importer.start(Commands::die);
+      importer.start(Commands::haltOnCrash);
       Thread.currentThread().join();
     }
     return 0;
   }
 
-  private Remote etcd() {
+  private Remote newEtcdClient() {
     return new Remote(
-        new Connection("etcd", new Endpoints(urls, ClientCredentials.in(credentials), null)));
+        new Connection(
+            "etcd", new Endpoints(urls, ClientCredentials.fromDirectory(credentials), null)));
   }
 }

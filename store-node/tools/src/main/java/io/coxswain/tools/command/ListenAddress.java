@@ -13,7 +13,7 @@ final class ListenAddress {
       description = "Address on which to listen, such as 127.0.0.1. Default: all addresses.")
   @Nullable InetAddress address;
 
-  InetSocketAddress at(int port) {
+  InetSocketAddress withPort(int port) {
     return new InetSocketAddress(address, port);
   }
 }

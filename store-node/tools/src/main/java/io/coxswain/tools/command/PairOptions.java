@@ -27,7 +27,7 @@ final class PairOptions {
         GrpcCluster theirs = remote()) {
       Promoter promoter = new Promoter(ours, theirs, progress);
       if (force) {
-        promoter.force(bump);
+        promoter.forcePromotion(bump);
       } else {
         promoter.switchOver();
       }

@@ -14,7 +14,7 @@ final class Progress {
     return String.valueOf(step.get());
   }
 
-  void tell(String next) {
+  void report(String next) {
     if (!next.equals(step.getAndSet(next))) {
       LOG.atInfo().addKeyValue("action", next).log("starting the next restore step");
     }

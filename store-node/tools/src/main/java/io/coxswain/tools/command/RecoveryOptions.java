@@ -67,31 +67,31 @@ final class RecoveryOptions implements SnapshotSource {
   @Nullable String file;
 
   @Override
-  public Scratch scratch() throws IOException {
+  public Scratch openScratch() throws IOException {
     return storage.scratch.open();
   }
 
   @Override
   public Fetched fetch(Scratch scratch, Path target, Progress progress) throws IOException {
-    progress.tell("looking for backups");
+    progress.report("looking for backups");
     RecoveryTarget wanted = target();
     ObjectStore store = store();
     if (file != null) {
-      if (!Path.of(store.locate(file))
+      if (!Path.of(store.locationOf(file))
           .normalize()
-          .startsWith(Path.of(store.locate("")).normalize())) {
+          .startsWith(Path.of(store.locationOf("")).normalize())) {
         throw new IOException(
             "the file %s is outside %s; give a path below that location"
-                .formatted(file, store.locate("")));
+                .formatted(file, store.locationOf("")));
       }
-      progress.tell("fetching " + file);
+      progress.report("fetching " + file);
       store.get(file, target);
       return new Fetched("the file " + file, 0);
     }
     List<Archive> all = new Archives(store, storage.codec(), scratch).withBackups();
     Archive archive = new ArchiveSelector(clusterId, backup).choose(all, store);
     PointInTimeRestore.Result result =
-        new PointInTimeRestore(archive, wanted, progress::tell)
+        new PointInTimeRestore(archive, wanted, progress::report)
             .run(ToolSupport::load, scratch, target);
     long highest = result.revision();
     for (Archive other : all) {
@@ -104,11 +104,13 @@ final class RecoveryOptions implements SnapshotSource {
         highest = Math.max(highest, revision);
       }
     }
-    String words =
+    String description =
         "cluster %s at revision %d, as of %s"
-            .formatted(Archives.nameOf(archive, all), result.revision(), result.moment());
+            .formatted(Archives.nameOf(archive, all), result.revision(), result.asOf());
     return new Fetched(
-        result.endsEarly() ? words + ". " + endsEarlyWarning(String.valueOf(time)) : words,
+        result.endsEarly()
+            ? description + ". " + endsEarlyWarning(String.valueOf(time))
+            : description,
         highest - result.revision());
   }
 

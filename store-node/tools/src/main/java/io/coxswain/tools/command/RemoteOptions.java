@@ -34,7 +34,7 @@ final class RemoteOptions {
   Endpoints endpoints(@Nullable Path defaultCredentials) {
     return new Endpoints(
         urls,
-        ClientCredentials.in(credentials == null ? defaultCredentials : credentials),
+        ClientCredentials.fromDirectory(credentials == null ? defaultCredentials : credentials),
         serverName);
   }
 }

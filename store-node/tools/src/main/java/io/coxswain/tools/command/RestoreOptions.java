@@ -43,12 +43,12 @@ final class RestoreOptions {
   /// Returns the exit code.
   int run(SnapshotSource source) throws IOException {
     Progress progress = new Progress();
-    try (Scratch scratch = source.scratch();
+    try (Scratch scratch = source.openScratch();
         StatusServer _ =
             port == null
                 ? null
                 : new StatusServer(
-                    listen.at(port),
+                    listen.withPort(port),
                     () -> AgentReport.newBuilder().setProgress(progress.current()))) {
       Path file = scratch.file("snapshot");
       // The scratch directory may share its file system with a member that is serving.
@@ -57,13 +57,14 @@ final class RestoreOptions {
               () -> source.fetch(scratch, file, progress),
               ToolSupport.stagingSpaceCheck(arguments(file, 0)));
       List<String> arguments = arguments(file, fetched.revisionsBehind());
-      progress.tell("writing the data directory");
-      String words = "From %s.\n%s".formatted(fetched.words(), ToolSupport.restore(arguments));
-      System.out.print(words);
-      leave(words);
+      progress.report("writing the data directory");
+      String message =
+          "From %s.\n%s".formatted(fetched.description(), ToolSupport.restore(arguments));
+      System.out.print(message);
+      writeResult(message);
       return 0;
     } catch (IOException | RuntimeException failed) {
-      leave(Failures.words(failed));
+      writeResult(Failures.describe(failed));
       throw failed;
     }
   }
@@ -78,9 +79,9 @@ final class RestoreOptions {
     return arguments;
   }
 
-  private void leave(String words) throws IOException {
+  private void writeResult(String message) throws IOException {
     if (result != null) {
-      Files.writeString(result, words);
+      Files.writeString(result, message);
     }
   }
 }

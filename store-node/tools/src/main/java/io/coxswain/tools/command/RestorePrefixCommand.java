@@ -120,16 +120,16 @@ final class RestorePrefixCommand implements Callable<Integer> {
           .read(
               ToolSupport::load,
               scratch,
-              (past, moment, reachedTarget) -> {
+              (past, asOf, reachedTarget) -> {
                 if (own && !reachedTarget && past.revision() < live.getRevision()) {
                   throw new IOException(
                       "the archived Raft log ends at %s, and may lack writes from before %s; to restore its end, use --revision %d"
-                          .formatted(moment, time, past.revision()));
+                          .formatted(asOf, time, past.revision()));
                 }
                 if (!own && !reachedTarget) {
                   err.println(RecoveryOptions.endsEarlyWarning(requireNonNull(time)) + ".");
                 }
-                err.printf("Comparing with revision %d, as of %s.%n", past.revision(), moment);
+                err.printf("Comparing with revision %d, as of %s.%n", past.revision(), asOf);
                 if (dryRun) {
                   restore.dryRun(past);
                 } else {
@@ -153,7 +153,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
     if (revision != null) {
       return new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.of(revision));
     }
-    Instant wanted = TimeArguments.time("--time", requireNonNull(time));
+    Instant wanted = TimeArguments.parseTime("--time", requireNonNull(time));
     TimeArguments.requirePast(wanted);
     return new RecoveryTarget(Optional.empty(), Optional.of(wanted), OptionalLong.empty());
   }

@@ -34,14 +34,14 @@ import picocli.CommandLine.Option;
         "Run the backup agent, which takes scheduled snapshots and continuously archives the Raft"
             + " log.")
 final class RunCommand implements Callable<Integer> {
-  private static final Duration KEY_CHECKED_EVERY = Duration.ofSeconds(10);
-  private static final Duration STOP_MAX = Duration.ofSeconds(20);
+  private static final Duration KEY_CHECK_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
   private static final int KEPT = 28;
 
   /// How long to wait for the members, which a service manager may start together with the agent.
-  private static final Duration MEMBERS_START_MAX = Duration.ofMinutes(1);
+  private static final Duration MEMBERS_START_TIMEOUT = Duration.ofMinutes(1);
 
-  private static final Duration ASKED_EVERY = Duration.ofSeconds(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   @Mixin StorageOptions storage = new StorageOptions();
   @Mixin ClusterOptions cluster = new ClusterOptions();
@@ -98,7 +98,7 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     long known = clusterId == null ? 0 : Long.parseUnsignedLong(clusterId, 16);
     GrpcSource source = new GrpcSource(cluster.endpoints(), known);
-    String id = Long.toHexString(known != 0 ? known : askClusterId(source));
+    String id = Long.toHexString(known != 0 ? known : fetchClusterId(source));
     Scratch scratch = storage.scratch.open();
     ObjectStore store = storage.store();
     Archives archives = new Archives(store, storage.codec(), scratch);
@@ -119,17 +119,19 @@ final class RunCommand implements Callable<Integer> {
     // Without this timeout, half-sent requests could use up all connections. It is not set for all
     // commands, because the importer receives large snapshots over HTTP.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
-    try (StatusServer server = new StatusServer(listen.at(port), agent::report)) {
-      server.show("/metrics", new AgentMetrics(agent, policy)::page);
-      cluster.requestToken().ifPresent(token -> server.takeRequests(token, agent::request));
+    try (StatusServer server = new StatusServer(listen.withPort(port), agent::report)) {
+      server.servePublic("/metrics", new AgentMetrics(agent, policy)::scrape);
+      cluster.requestToken().ifPresent(token -> server.acceptRequests(token, agent::request));
       if (store instanceof DirectoryStore directory) {
         StorageRelay relay = new StorageRelay(directory, cluster.tokens::secret);
-        cluster.requestToken().ifPresent(token -> server.serve(StorageRelay.PATH, token, relay));
+        cluster
+            .requestToken()
+            .ifPresent(token -> server.serveAuthenticated(StorageRelay.PATH, token, relay));
       }
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent, scratch)));
-      agent.start(Commands::die);
+      agent.start(Commands::haltOnCrash);
       while (storage.codec().keyId().equals(archives.codec().keyId())) {
-        Thread.sleep(KEY_CHECKED_EVERY);
+        Thread.sleep(KEY_CHECK_INTERVAL);
       }
     }
     return Commands.fail(
@@ -137,7 +139,7 @@ final class RunCommand implements Callable<Integer> {
             + " new key");
   }
 
-  private static long askClusterId(GrpcSource source) throws IOException, InterruptedException {
+  private static long fetchClusterId(GrpcSource source) throws IOException, InterruptedException {
     long began = System.nanoTime();
     for (boolean first = true; ; first = false) {
       try {
@@ -145,22 +147,22 @@ final class RunCommand implements Callable<Integer> {
       } catch (StatusRuntimeException failed) {
         Status.Code code = failed.getStatus().getCode();
         boolean starting = code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
-        if (!starting || System.nanoTime() - began > MEMBERS_START_MAX.toNanos()) {
+        if (!starting || System.nanoTime() - began > MEMBERS_START_TIMEOUT.toNanos()) {
           throw failed;
         }
         if (first) {
           System.err.printf(
               "waiting up to %d s for a member to respond: %s%n",
-              MEMBERS_START_MAX.toSeconds(), Failures.words(failed));
+              MEMBERS_START_TIMEOUT.toSeconds(), Failures.describe(failed));
         }
-        Thread.sleep(ASKED_EVERY);
+        Thread.sleep(RETRY_INTERVAL);
       }
     }
   }
 
   private static void stop(Agent agent, Scratch scratch) {
     try (scratch) {
-      var _ = Thread.startVirtualThread(agent::stop).join(STOP_MAX);
+      var _ = Thread.startVirtualThread(agent::stop).join(STOP_TIMEOUT);
     } catch (IOException | InterruptedException failed) {
       var _ =
           Commands.fail(

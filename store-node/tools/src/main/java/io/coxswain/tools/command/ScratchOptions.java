@@ -42,7 +42,7 @@ final class ScratchOptions {
               } catch (IOException | UncheckedIOException failed) {
                 System.err.printf(
                     "the temporary files in %s could not be removed: %s%n",
-                    scratch, Failures.words(failed));
+                    scratch, Failures.describe(failed));
               }
             }));
     return opened;
@@ -52,6 +52,6 @@ final class ScratchOptions {
     if (ownScratch) {
       Scratch.removeAllIn(scratch);
     }
-    return Scratch.in(scratch);
+    return Scratch.createIn(scratch);
   }
 }

@@ -34,13 +34,13 @@ final class SeedCommand implements Callable<Integer>, SnapshotSource {
   }
 
   @Override
-  public Scratch scratch() throws IOException {
+  public Scratch openScratch() throws IOException {
     return scratch.open();
   }
 
   @Override
   public Fetched fetch(Scratch space, Path file, Progress progress) throws IOException {
-    progress.tell("saving a snapshot of the primary");
+    progress.report("saving a snapshot of the primary");
     try (Connection primary = new Connection("the primary", remote.endpoints(null))) {
       return primary.callAnyMember(member -> {
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {

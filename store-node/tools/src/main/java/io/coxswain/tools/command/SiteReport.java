@@ -32,9 +32,9 @@ final class SiteReport {
   }
 
   private List<String> lines() {
-    List<String> lines = new ArrayList<>(List.of("sites:    " + layout.tolerance()));
+    List<String> lines = new ArrayList<>(List.of("sites:    " + layout.describeFaultTolerance()));
     layout
-        .voters()
+        .votersBySite()
         .forEach((site, members) -> {
           lines.add(
               "  %s: %s"

@@ -58,10 +58,11 @@ final class StandbyRunCommand implements Callable<Integer> {
     ReplicatorLoop loop =
         new ReplicatorLoop(new Replicator(pair.local(), pair.remote(), archive()));
     PromotionRequests requests = new PromotionRequests(this::promote, Thread::startVirtualThread);
-    try (StatusServer server = new StatusServer(listen.at(port), () -> report(loop, requests))) {
-      tokens.token().ifPresent(token -> server.takeRequests(token, requests::accept));
-      server.show("/metrics", loop::metrics);
-      loop.start(Commands::die);
+    try (StatusServer server =
+        new StatusServer(listen.withPort(port), () -> report(loop, requests))) {
+      tokens.token().ifPresent(token -> server.acceptRequests(token, requests::accept));
+      server.servePublic("/metrics", loop::metrics);
+      loop.start(Commands::haltOnCrash);
       Thread.currentThread().join();
     }
     return 0;

@@ -29,7 +29,7 @@ final class StandbyStatusCommand implements Callable<Integer> {
           label, status.getIncarnation(), status.getRevision(), role(status));
       return 0;
     } catch (IOException failed) {
-      return Commands.fail(Failures.words(failed));
+      return Commands.fail(Failures.describe(failed));
     }
   }
 

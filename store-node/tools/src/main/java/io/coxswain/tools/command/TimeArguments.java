@@ -12,12 +12,12 @@ final class TimeArguments {
   private TimeArguments() {}
 
   /// An RFC 3339 time.
-  static Instant time(String flag, String text) throws IOException {
+  static Instant parseTime(String flag, String text) throws IOException {
     return parse(flag, text, "");
   }
 
   /// An RFC 3339 time, or a time before now such as `90m`.
-  static Instant timeOrAge(String flag, String text) throws IOException {
+  static Instant parseTimeOrAge(String flag, String text) throws IOException {
     return text.matches("\\d{1,6}[smhd]")
         ? Instant.now()
             .truncatedTo(ChronoUnit.SECONDS)

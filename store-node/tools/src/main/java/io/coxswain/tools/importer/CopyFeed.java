@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// Replicates etcd through its client API. A watch reports only keys, so leases and compactions are
 /// polled, and users must not change during the import.
 public final class CopyFeed implements Feed {
-  private static final int LEASES_AT_ONCE = 5000;
+  private static final int LEASE_BATCH_SIZE = 5000;
 
   private final Remote etcd;
   private final Journal journal;
@@ -48,8 +48,8 @@ public final class CopyFeed implements Feed {
   }
 
   @Override
-  public boolean hasBegun() {
-    return recorder.hasBegun();
+  public boolean hasStarted() {
+    return recorder.hasStarted();
   }
 
   @Override
@@ -63,27 +63,27 @@ public final class CopyFeed implements Feed {
       events.forEach(event -> leases.add(event.getKv().getLease()));
       requests.add(
           revision.size() > BATCH_BYTES
-              ? Revisions.shortRequest(events, target.remote())
+              ? Revisions.condensedRequest(events, target.remote())
               : Revisions.request(events));
     }
     if (requests.isEmpty()) {
       return false;
     }
-    grant(leases, target);
+    grantMissingLeases(leases, target);
     granted.removeAll(
         requests.stream()
             .map(request -> request.getLeaseRevoke().getID())
             .collect(Collectors.toSet()));
     target.apply(requests);
     if (target.position().getRevision() != applied + requests.size()) {
-      throw Feed.broken("the keys in the new cluster differ from those in etcd");
+      throw Feed.permanentFailure("the keys in the new cluster differ from those in etcd");
     }
     return true;
   }
 
   /// Grants the missing leases in the new cluster. A lease that has since expired in etcd is
   /// granted too; later revisions delete its keys.
-  private void grant(Set<Long> leases, Target target) throws IOException {
+  private void grantMissingLeases(Set<Long> leases, Target target) throws IOException {
     for (List<Long> some :
         inBatches(leases.stream().filter(id -> id != 0 && !granted.contains(id)))) {
       List<InternalRaftRequest.Builder> grants = new ArrayList<>();
@@ -99,11 +99,11 @@ public final class CopyFeed implements Feed {
   }
 
   private static List<List<Long>> inBatches(Stream<Long> leases) {
-    return leases.gather(Gatherers.windowFixed(LEASES_AT_ONCE)).toList();
+    return leases.gather(Gatherers.windowFixed(LEASE_BATCH_SIZE)).toList();
   }
 
   @Override
-  public boolean hasReached(ImportResponse target, StatusResponse source) {
+  public boolean hasCaughtUp(ImportResponse target, StatusResponse source) {
     return target.getRevision() >= source.getHeader().getRevision();
   }
 
@@ -117,8 +117,9 @@ public final class CopyFeed implements Feed {
     for (List<Long> ended : inBatches(present.stream().filter(id -> !alive.contains(id)))) {
       target.apply(ImportRequest.newBuilder().addAllEndedLeases(ended));
     }
-    grant(alive, target);
-    long wanted = Math.min(etcd.compacted(compacted, current), target.position().getRevision());
+    grantMissingLeases(alive, target);
+    long wanted =
+        Math.min(etcd.findCompactedRevision(compacted, current), target.position().getRevision());
     if (wanted > compacted) {
       target.apply(
           List.of(
@@ -127,7 +128,7 @@ public final class CopyFeed implements Feed {
       compacted = wanted;
     }
     if (Switchover.usersDiffer(etcd, target.remote())) {
-      throw Feed.broken(
+      throw Feed.permanentFailure(
           "users or roles were changed in etcd, and an import by copy cannot replicate such"
               + " changes");
     }

@@ -15,13 +15,13 @@ public interface Feed {
   Duration receive() throws IOException;
 
   /// Whether a snapshot may be taken, because the journal will contain every change after it.
-  boolean hasBegun();
+  boolean hasStarted();
 
   /// Forwards the next changes to the new cluster, and returns whether there were any.
   boolean forward(Target target) throws IOException;
 
   /// Whether the new cluster has all changes that etcd had when it returned `source`.
-  boolean hasReached(ImportResponse target, StatusResponse source);
+  boolean hasCaughtUp(ImportResponse target, StatusResponse source);
 
   /// Copies the state that the feed's changes do not carry. Called every few seconds, and again
   /// after etcd is fenced.
@@ -32,9 +32,9 @@ public interface Feed {
   void leave() throws IOException;
 
   /// Creates the exception for a failure that no retry can fix.
-  static IOException broken(String why) {
+  static IOException permanentFailure(String reason) {
     return new IOException(
-        why
+        reason
             + ". Start the import again with a new cluster and an empty importer directory; the"
             + " data in etcd is unchanged");
   }

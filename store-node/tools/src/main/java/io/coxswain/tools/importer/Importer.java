@@ -21,7 +21,7 @@ public final class Importer {
 
   /// The reconcile interval grows by this multiple of the last reconcile's duration, so that etcd
   /// is polled less often if it has many leases.
-  private static final int REST_FACTOR = 4;
+  private static final int COOLDOWN_FACTOR = 4;
 
   /// The maximum backoff after a failure. It is short because etcd may be fenced meanwhile.
   private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
@@ -37,8 +37,8 @@ public final class Importer {
       new AtomicReference<>(Optional.empty());
   private volatile ImportReport revisions = ImportReport.getDefaultInstance();
   private final CountDownLatch stop = new CountDownLatch(1);
-  private volatile boolean open;
-  private volatile boolean left;
+  private volatile boolean targetOpen;
+  private volatile boolean leftEtcd;
   private long reconcileAtNanos = System.nanoTime();
 
   public Importer(Remote etcd, Target target, Feed feed, FirstSnapshot snapshot, Journal journal)
@@ -48,7 +48,7 @@ public final class Importer {
     this.feed = feed;
     this.snapshot = snapshot;
     this.switchover = new Switchover(etcd, target, feed, journal);
-    this.open = switchover.last().getStep() == Switch.Step.SUCCEEDED;
+    this.targetOpen = switchover.lastAttempt().getStep() == Switch.Step.SUCCEEDED;
   }
 
   /// @param fatal called when an error terminates a worker thread
@@ -59,35 +59,37 @@ public final class Importer {
   /// Stops the workers, and resolves a switchover in progress so that etcd is not left fenced.
   public void stop() {
     stop.countDown();
-    if (switchover.isUnsettled()) {
+    if (switchover.isInProgress()) {
       var _ = workers.getLast().step();
     }
   }
 
   /// Requests one switchover attempt. Each name is attempted at most once.
-  public void requestSwitch(String name) {
+  public void requestSwitchover(String name) {
     requested.set(Optional.of(name));
   }
 
   private Duration receive() throws IOException {
-    if (!open) {
+    if (!targetOpen) {
       return feed.receive();
     }
-    if (!left) {
+    if (!leftEtcd) {
       feed.leave();
-      left = true;
+      leftEtcd = true;
     }
     return WAITING;
   }
 
   private Duration advance() throws IOException {
-    switchover.settle();
+    switchover.resolveAttempt();
     Optional<String> request = Objects.requireNonNull(requested.getAndSet(Optional.empty()));
-    if (request.isPresent() && !open && switchover.last().getStep() != Switch.Step.SUCCEEDED) {
+    if (request.isPresent()
+        && !targetOpen
+        && switchover.lastAttempt().getStep() != Switch.Step.SUCCEEDED) {
       switchover.attempt(request.get());
-      switchover.settle();
+      switchover.resolveAttempt();
     }
-    if (open || !meetTarget()) {
+    if (targetOpen || !prepareTarget()) {
       return WAITING;
     }
     boolean more = feed.forward(target);
@@ -101,23 +103,25 @@ public final class Importer {
               .build();
       feed.reconcile(target);
       reconcileAtNanos =
-          System.nanoTime() + RECONCILE_EVERY.toNanos() + REST_FACTOR * (System.nanoTime() - began);
+          System.nanoTime()
+              + RECONCILE_EVERY.toNanos()
+              + COOLDOWN_FACTOR * (System.nanoTime() - began);
     }
     return more ? Duration.ZERO : IDLE;
   }
 
   /// Returns whether the new cluster accepts imported changes. While it is unreachable and no
   /// snapshot exists, this saves the snapshot to bootstrap it from.
-  private boolean meetTarget() throws IOException {
+  private boolean prepareTarget() throws IOException {
     try {
-      open = target.isOpen();
-      return !open;
-    } catch (IOException notThere) {
+      targetOpen = target.acceptsClientWrites();
+      return !targetOpen;
+    } catch (IOException unreachable) {
       if (snapshot.exists()) {
-        throw notThere;
+        throw unreachable;
       }
     }
-    if (feed.hasBegun()) {
+    if (feed.hasStarted()) {
       var _ = etcd.status();
       snapshot.save(file -> {
         var _ =
@@ -132,15 +136,15 @@ public final class Importer {
   }
 
   public ImportReport report() {
-    ImportReport.Builder report = revisions.toBuilder().setLastSwitch(switchover.last());
+    ImportReport.Builder report = revisions.toBuilder().setLastSwitch(switchover.lastAttempt());
     workers.stream()
         .flatMap(worker -> worker.problem().stream())
         .map(problem -> problem.getMessage())
         .distinct()
         .forEach(report::addProblems);
-    if (left) {
+    if (leftEtcd) {
       report.setPhase(ImportReport.Phase.FINISHED);
-    } else if (open || report.getTargetRevision() > 0) {
+    } else if (targetOpen || report.getTargetRevision() > 0) {
       report.setPhase(ImportReport.Phase.FOLLOWING);
     } else if (snapshot.exists()) {
       report.setPhase(ImportReport.Phase.SNAPSHOT_SAVED);

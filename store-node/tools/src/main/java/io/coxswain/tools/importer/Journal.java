@@ -23,10 +23,10 @@ public final class Journal implements AutoCloseable {
   private static final long BUFFER_BYTES = 8 << 20;
 
   /// The minimum number of changes to trim at once, because each range tombstone slows later reads.
-  private static final int TRIMMED_AT_ONCE = 1000;
+  private static final int TRIM_BATCH_SIZE = 1000;
 
   private final Options options;
-  private final WriteOptions writing;
+  private final WriteOptions writeOptions;
   private final RocksDB db;
   private long trimmed;
 
@@ -37,7 +37,7 @@ public final class Journal implements AutoCloseable {
             .setCreateIfMissing(true)
             .setWriteBufferSize(BUFFER_BYTES)
             .setKeepLogFileNum(2);
-    writing = new WriteOptions();
+    writeOptions = new WriteOptions();
     String path = Files.createDirectories(directory).toString();
     db = access(() -> RocksDB.open(options, path));
   }
@@ -82,7 +82,7 @@ public final class Journal implements AutoCloseable {
             for (int i = 0; i < changes.size(); i++) {
               batch.put(key(first + i), changes.get(i).toByteArray());
             }
-            db.write(writing, batch);
+            db.write(writeOptions, batch);
             return db;
           }
         });
@@ -113,7 +113,7 @@ public final class Journal implements AutoCloseable {
       ByteString change =
           get(position)
               .orElseThrow(() ->
-                  Feed.broken(
+                  Feed.permanentFailure(
                       "the importer's journal is missing changes that the new cluster needs"));
       bytes += change.size();
       if (bytes > bytesMax && !changes.isEmpty()) {
@@ -126,7 +126,7 @@ public final class Journal implements AutoCloseable {
 
   /// Discards the changes before a position, once enough have accumulated.
   public synchronized void trim(long position) throws IOException {
-    if (position - trimmed >= TRIMMED_AT_ONCE) {
+    if (position - trimmed >= TRIM_BATCH_SIZE) {
       trimmed =
           access(() -> {
             db.deleteRange(key(trimmed), key(position));
@@ -139,7 +139,7 @@ public final class Journal implements AutoCloseable {
   @Override
   public void close() {
     db.close();
-    writing.close();
+    writeOptions.close();
     options.close();
   }
 }

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 /// An etcd API client for either the source or the new cluster. Not thread-safe.
 public record Remote(Connection connection) {
   /// The deadline for all RPCs except hashes and snapshots.
-  public static final Duration CALL_MAX = Duration.ofSeconds(10);
+  public static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
   /// The smallest key. As a range end, it means that the range is unbounded.
   static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -58,11 +58,11 @@ public record Remote(Connection connection) {
 
   private RangeResponse send(RangeRequest request) throws IOException {
     return connection.call(
-        member -> KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).range(request));
+        member -> KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT).range(request));
   }
 
   private static MaintenanceGrpc.MaintenanceBlockingStub maintenance(Channel member) {
-    return MaintenanceGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
+    return MaintenanceGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
   }
 
   List<AlarmMember> alarms() throws IOException {
@@ -72,7 +72,7 @@ public record Remote(Connection connection) {
   }
 
   /// Raises or disarms etcd's CORRUPT alarm, which blocks all changes to keys and leases.
-  void fence(long id, boolean raised) throws IOException {
+  void setFenced(long id, boolean raised) throws IOException {
     var _ =
         connection.call(member ->
             maintenance(member)
@@ -95,7 +95,7 @@ public record Remote(Connection connection) {
     return connection
         .call(member ->
             LeaseGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_MAX)
+                .withDeadlineAfter(CALL_TIMEOUT)
                 .leaseLeases(LeaseLeasesRequest.getDefaultInstance()))
         .getLeasesList()
         .stream()
@@ -108,19 +108,19 @@ public record Remote(Connection connection) {
     return connection
         .call(member ->
             LeaseGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_MAX)
+                .withDeadlineAfter(CALL_TIMEOUT)
                 .leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(lease).build()))
         .getGrantedTTL();
   }
 
   /// Returns the auth status, whose revision changes with every user, role and password change.
   /// Empty for etcd 3.4, which lacks the RPC.
-  Optional<AuthStatusResponse> auth() throws IOException {
+  Optional<AuthStatusResponse> authStatus() throws IOException {
     return connection.call(member -> {
       try {
         return Optional.of(
             AuthGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_MAX)
+                .withDeadlineAfter(CALL_TIMEOUT)
                 .authStatus(AuthStatusRequest.getDefaultInstance())
                 .toBuilder()
                 .clearHeader()
@@ -135,14 +135,14 @@ public record Remote(Connection connection) {
   }
 
   /// Starts a `HashKV` of all keys. The deadline comes from the caller's gRPC context.
-  Future<HashKVResponse> hash() throws IOException {
+  Future<HashKVResponse> startHash() throws IOException {
     return connection.call(
         member -> MaintenanceGrpc.newFutureStub(member).hashKV(HashKVRequest.getDefaultInstance()));
   }
 
   /// Finds the compacted revision between `known` and `current` by binary search, because etcd
   /// reports it only with a hash of all keys.
-  long compacted(long known, long current) throws IOException {
+  long findCompactedRevision(long known, long current) throws IOException {
     long low = Math.max(known, 1);
     if (!isCompacted(low)) {
       return known;
@@ -164,7 +164,7 @@ public record Remote(Connection connection) {
       try {
         var _ =
             KVGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_MAX)
+                .withDeadlineAfter(CALL_TIMEOUT)
                 .range(
                     RangeRequest.newBuilder()
                         .setKey(ZERO)

@@ -32,19 +32,19 @@ final class Revisions {
   /// range deletes or a lease revocation instead.
   ///
   /// @param target the new cluster, which must be at the preceding revision
-  static InternalRaftRequest.Builder shortRequest(List<Event> events, Remote target)
+  static InternalRaftRequest.Builder condensedRequest(List<Event> events, Remote target)
       throws IOException {
     List<RequestOp> operations = new ArrayList<>();
     for (int from = 0, to; from < events.size(); from = to) {
       to = from + 1;
-      while (to < events.size() && isRun(events.get(to - 1), events.get(to))) {
+      while (to < events.size() && continuesDeleteRun(events.get(to - 1), events.get(to))) {
         to++;
       }
       addRun(events.subList(from, to), target, operations);
     }
     InternalRaftRequest.Builder request = txn(operations);
     if (request.build().getSerializedSize() > REQUEST_BYTES_MAX
-        && events.stream().allMatch(Revisions::deletes)) {
+        && events.stream().allMatch(Revisions::isDelete)) {
       // No etcd request could list this many non-adjacent keys, so a lease revocation must have
       // deleted them.
       for (KeyValue first :
@@ -55,9 +55,9 @@ final class Revisions {
     return request;
   }
 
-  private static boolean isRun(Event one, Event next) {
-    return deletes(one)
-        && deletes(next)
+  private static boolean continuesDeleteRun(Event one, Event next) {
+    return isDelete(one)
+        && isDelete(next)
         && ByteString.unsignedLexicographicalComparator().compare(key(one), key(next)) < 0;
   }
 
@@ -73,7 +73,7 @@ final class Revisions {
                 .range(RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setCountOnly(true))
                 .getCount()
             == run.size()
-        && !putsInto(operations, from, end)) {
+        && !hasPutInRange(operations, from, end)) {
       operations.add(
           RequestOp.newBuilder()
               .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(from).setRangeEnd(end))
@@ -84,7 +84,8 @@ final class Revisions {
     }
   }
 
-  private static boolean putsInto(List<RequestOp> operations, ByteString from, ByteString end) {
+  private static boolean hasPutInRange(
+      List<RequestOp> operations, ByteString from, ByteString end) {
     Comparator<ByteString> order = ByteString.unsignedLexicographicalComparator();
     return operations.stream()
         .map(one -> one.getRequestPut().getKey())
@@ -97,7 +98,7 @@ final class Revisions {
   }
 
   private static RequestOp operation(Event event) {
-    return deletes(event)
+    return isDelete(event)
         ? RequestOp.newBuilder()
             .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key(event)))
             .build()
@@ -110,7 +111,7 @@ final class Revisions {
             .build();
   }
 
-  private static boolean deletes(Event event) {
+  private static boolean isDelete(Event event) {
     return event.getType() == Event.EventType.DELETE;
   }
 

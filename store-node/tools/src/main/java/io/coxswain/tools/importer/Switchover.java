@@ -26,12 +26,12 @@ final class Switchover {
 
   /// The timeout of each phase: catching up before etcd is fenced, and switching while it is
   /// fenced.
-  private static final Duration STEP_MAX = Duration.ofSeconds(30);
+  private static final Duration PHASE_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration CHANGES_AWAITED = Duration.ofMillis(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
   /// etcd is fenced only once a catch-up round takes no longer than this.
-  private static final Duration LEVEL = Duration.ofMillis(500);
+  private static final Duration CAUGHT_UP_THRESHOLD = Duration.ofMillis(500);
 
   private final Remote etcd;
   private final Target target;
@@ -48,58 +48,58 @@ final class Switchover {
   }
 
   /// The state of the latest attempt. Any thread may call this.
-  Switch last() {
+  Switch lastAttempt() {
     return last;
   }
 
   /// Whether an attempt has started and has neither succeeded nor failed. Any thread may call this.
-  boolean isUnsettled() {
+  boolean isInProgress() {
     return !last.getRequest().isEmpty()
         && last.getStep() != Switch.Step.SUCCEEDED
         && last.getStep() != Switch.Step.FAILED;
   }
 
   /// Attempts the switchover, unless this request was already attempted. The caller must call
-  /// [#settle()] afterwards.
+  /// [#resolveAttempt()] afterwards.
   void attempt(String request) throws IOException {
     if (!journal.get(LAST + "/" + request).isEmpty()) {
       return;
     }
-    note(
+    recordStep(
         Switch.newBuilder()
             .setRequest(request)
             .setFenceId(last.getFenceId())
             .setMessage("the importer was stopped during the switchover"));
     journal.put(LAST + "/" + request, last);
     try {
-      inTime(this::prepare);
-      note(
+      runWithDeadline(this::prepare);
+      recordStep(
           last.toBuilder()
               .setStep(Switch.Step.FENCING)
               .setFenceId(target.position().getClusterId()));
-      inTime(this::fenceAndOpen);
+      runWithDeadline(this::fenceAndOpen);
     } catch (IOException | RuntimeException failed) {
-      last = last.toBuilder().setMessage(Failures.words(failed)).build();
+      last = last.toBuilder().setMessage(Failures.describe(failed)).build();
     }
   }
 
   /// Resolves an attempt in progress. It succeeds if the new cluster accepts writes; otherwise etcd
   /// is unfenced and it fails.
-  void settle() throws IOException {
+  void resolveAttempt() throws IOException {
     Switch.Step step = last.getStep();
-    if (!isUnsettled()) {
+    if (!isInProgress()) {
       return;
     }
     try {
-      if (step == Switch.Step.OPENING && target.isOpen()) {
-        note(
+      if (step == Switch.Step.OPENING && target.acceptsClientWrites()) {
+        recordStep(
             last.toBuilder()
                 .setStep(Switch.Step.SUCCEEDED)
                 .setMessage("the new cluster accepts writes; etcd stays fenced"));
         return;
       }
       if (step != Switch.Step.REQUESTED) {
-        etcd.fence(last.getFenceId(), false);
+        etcd.setFenced(last.getFenceId(), false);
       }
     } catch (IOException unknown) {
       throw new IOException(
@@ -107,7 +107,7 @@ final class Switchover {
               + unknown.getMessage(),
           unknown);
     }
-    note(
+    recordStep(
         last.toBuilder()
             .setStep(Switch.Step.FAILED)
             .setMessage(last.getMessage() + "; nothing has changed, and etcd is not fenced"));
@@ -118,8 +118,8 @@ final class Switchover {
     if (last.getStep() == Switch.Step.FAILED
         && last.getFenceId() != 0
         && etcd.isFenced(last.getFenceId())
-        && !target.isOpen()) {
-      etcd.fence(last.getFenceId(), false);
+        && !target.acceptsClientWrites()) {
+      etcd.setFenced(last.getFenceId(), false);
     }
   }
 
@@ -132,27 +132,27 @@ final class Switchover {
     do {
       began = System.nanoTime();
       catchUp(etcd.status());
-    } while (System.nanoTime() - began > LEVEL.toNanos());
+    } while (System.nanoTime() - began > CAUGHT_UP_THRESHOLD.toNanos());
   }
 
   private void fenceAndOpen() throws IOException {
     long began = System.nanoTime();
-    etcd.fence(last.getFenceId(), true);
+    etcd.setFenced(last.getFenceId(), true);
     StatusResponse fenced = etcd.status();
     long revision = fenced.getHeader().getRevision();
-    Future<HashKVResponse> hash = etcd.hash();
+    Future<HashKVResponse> hash = etcd.startHash();
     catchUp(fenced);
     feed.reconcile(target);
-    compare(hash, target.remote().hash());
+    compare(hash, target.remote().startHash());
     if (!etcd.isFenced(last.getFenceId()) || etcd.status().getHeader().getRevision() != revision) {
       throw new IOException("the alarm that fences etcd was disarmed during the switchover");
     }
-    note(last.toBuilder().setStep(Switch.Step.OPENING));
+    recordStep(last.toBuilder().setStep(Switch.Step.OPENING));
     target.apply(ImportRequest.newBuilder().setOpen(true));
-    if (!target.isOpen()) {
+    if (!target.acceptsClientWrites()) {
       throw new IOException("another importer is writing to the new cluster");
     }
-    note(
+    recordStep(
         last.toBuilder()
             .setStep(Switch.Step.SUCCEEDED)
             .setMessage(
@@ -162,24 +162,25 @@ final class Switchover {
   }
 
   private void catchUp(StatusResponse source) throws IOException {
-    while (!feed.hasReached(target.position(), source)) {
+    while (!feed.hasCaughtUp(target.position(), source)) {
       if (Context.current().isCancelled()) {
         throw new IOException(
             "the new cluster did not catch up with etcd within %d s"
-                .formatted(STEP_MAX.toSeconds()));
+                .formatted(PHASE_TIMEOUT.toSeconds()));
       }
       if (!feed.forward(target)) {
-        LockSupport.parkNanos(CHANGES_AWAITED.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
   }
 
   private void compare(Future<HashKVResponse> source, Future<HashKVResponse> copy)
       throws IOException {
-    String there = describe(source);
-    String here = describe(copy);
-    if (!there.equals(here)) {
-      throw Feed.broken("the keys differ: etcd has %s, the new cluster %s".formatted(there, here));
+    String inEtcd = describe(source);
+    String inTarget = describe(copy);
+    if (!inEtcd.equals(inTarget)) {
+      throw Feed.permanentFailure(
+          "the keys differ: etcd has %s, the new cluster %s".formatted(inEtcd, inTarget));
     }
     if (!etcd.leases().equals(target.remote().leases())) {
       throw new IOException("the leases differ between etcd and the new cluster");
@@ -190,8 +191,8 @@ final class Switchover {
   }
 
   static boolean usersDiffer(Remote etcd, Remote target) throws IOException {
-    Optional<AuthStatusResponse> there = etcd.auth();
-    return there.isPresent() && !there.equals(target.auth());
+    Optional<AuthStatusResponse> inEtcd = etcd.authStatus();
+    return inEtcd.isPresent() && !inEtcd.equals(target.authStatus());
   }
 
   private static String describe(Future<HashKVResponse> hashing) throws IOException {
@@ -208,10 +209,11 @@ final class Switchover {
     void run() throws IOException;
   }
 
-  private static void inTime(Calls calls) throws IOException {
+  private static void runWithDeadline(Calls calls) throws IOException {
     try (Context.CancellableContext bounded =
         Context.current()
-            .withDeadlineAfter(STEP_MAX.toSeconds(), TimeUnit.SECONDS, ForkJoinPool.commonPool())) {
+            .withDeadlineAfter(
+                PHASE_TIMEOUT.toSeconds(), TimeUnit.SECONDS, ForkJoinPool.commonPool())) {
       Context before = bounded.attach();
       try {
         calls.run();
@@ -221,13 +223,13 @@ final class Switchover {
     }
   }
 
-  private void note(Switch.Builder next) throws IOException {
+  private void recordStep(Switch.Builder next) throws IOException {
     journal.put(LAST, next.build());
     last = next.build();
     LOG.atInfo()
         .addKeyValue("request", last.getRequest())
         .addKeyValue("step", last.getStep())
-        .addKeyValue("reason", isUnsettled() ? "" : last.getMessage())
+        .addKeyValue("reason", isInProgress() ? "" : last.getMessage())
         .log("the switchover reached a new step");
   }
 }

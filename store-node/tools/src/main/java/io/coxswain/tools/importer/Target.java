@@ -37,7 +37,7 @@ public final class Target {
     return position;
   }
 
-  boolean isOpen() throws IOException {
+  boolean acceptsClientWrites() throws IOException {
     return position().getState().getPhase() == ImportState.Phase.OPEN;
   }
 
@@ -52,12 +52,12 @@ public final class Target {
   /// Applies requests without authorization checks.
   void apply(List<InternalRaftRequest.Builder> requests) throws IOException {
     ImportRequest.Builder all = ImportRequest.newBuilder();
-    requests.forEach(one -> all.addChangesBuilder().setRequest(unjudged(one)));
+    requests.forEach(one -> all.addChangesBuilder().setRequest(encodePreauthorized(one)));
     apply(all);
   }
 
   /// Encodes a request so that it bypasses authorization.
-  public static ByteString unjudged(InternalRaftRequest.Builder request) {
+  public static ByteString encodePreauthorized(InternalRaftRequest.Builder request) {
     return request
         .setHeader(RequestHeader.newBuilder().setCoxswainOwn(true))
         .build()
@@ -69,7 +69,7 @@ public final class Target {
         .connection()
         .call(member ->
             ImportGrpc.newBlockingStub(member)
-                .withDeadlineAfter(Remote.CALL_MAX)
+                .withDeadlineAfter(Remote.CALL_TIMEOUT)
                 .apply(request.build()));
   }
 }

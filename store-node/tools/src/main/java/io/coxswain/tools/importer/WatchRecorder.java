@@ -42,7 +42,7 @@ final class WatchRecorder {
   }
 
   /// Whether etcd has confirmed a watch since this process started.
-  boolean hasBegun() {
+  boolean hasStarted() {
     return created;
   }
 
@@ -54,7 +54,7 @@ final class WatchRecorder {
       head = now;
     }
     try {
-      take(etcd.connection().call(this::next));
+      handleResponse(etcd.connection().call(this::next));
     } catch (IOException failed) {
       stop();
       throw failed;
@@ -94,32 +94,32 @@ final class WatchRecorder {
     }
   }
 
-  private void take(WatchResponse answer) throws IOException {
-    if (answer.getCompactRevision() > 0) {
-      throw Feed.broken(
+  private void handleResponse(WatchResponse response) throws IOException {
+    if (response.getCompactRevision() > 0) {
+      throw Feed.permanentFailure(
           "etcd compacted revision %d before the importer received it".formatted(head + 1));
     }
-    if (answer.getCanceled()) {
-      throw new IOException("etcd closed the watch: " + answer.getCancelReason());
+    if (response.getCanceled()) {
+      throw new IOException("etcd closed the watch: " + response.getCancelReason());
     }
-    if (answer.getCreated()) {
+    if (response.getCreated()) {
       created = true;
     }
-    for (Event event : answer.getEventsList()) {
+    for (Event event : response.getEventsList()) {
       if (event.getKv().getModRevision() > head + 1 && revision.getEventsCount() > 0) {
-        endRevision();
+        writeRevision();
       }
       if (event.getKv().getModRevision() != head + 1) {
         throw new IOException("etcd's watch skipped revision " + (head + 1));
       }
       revision.addEvents(event);
     }
-    if (answer.getEventsCount() > 0 && !answer.getFragment()) {
-      endRevision();
+    if (response.getEventsCount() > 0 && !response.getFragment()) {
+      writeRevision();
     }
   }
 
-  private void endRevision() throws IOException {
+  private void writeRevision() throws IOException {
     long next = head + 1;
     journal.put(HEAD, Int64Value.of(next), next, List.of(revision.build()));
     revision.clear();

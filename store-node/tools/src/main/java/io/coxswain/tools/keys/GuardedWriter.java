@@ -44,7 +44,7 @@ final class GuardedWriter {
   }
 
   /// The transaction for one key.
-  static TxnRequest change(PrefixDiff.Difference difference) {
+  static TxnRequest toTxn(PrefixDiff.Difference difference) {
     KeyValue wanted = difference.wanted();
     RequestOp.Builder write = RequestOp.newBuilder();
     if (difference.action() == PrefixDiff.Action.DELETE) {
@@ -58,15 +58,16 @@ final class GuardedWriter {
     }
     return TxnRequest.newBuilder()
         .addCompare(
-            modified(
-                KeyRange.one(wanted.getKey()),
+            modRevisionCompare(
+                KeyRange.ofKey(wanted.getKey()),
                 Compare.CompareResult.EQUAL,
                 difference.current().getModRevision()))
         .addSuccess(write)
         .build();
   }
 
-  private static Compare modified(KeyRange keys, Compare.CompareResult result, long revision) {
+  private static Compare modRevisionCompare(
+      KeyRange keys, Compare.CompareResult result, long revision) {
     return Compare.newBuilder()
         .setKey(keys.from())
         .setRangeEnd(keys.rangeEnd())
@@ -101,8 +102,8 @@ final class GuardedWriter {
         commit(changes);
         changes.clear();
       } catch (IOException failed) {
-        if (!LiveCluster.is(failed, WireError.TOO_MANY_OPS)
-            && !LiveCluster.is(failed, WireError.REQUEST_TOO_LARGE)) {
+        if (!LiveCluster.isError(failed, WireError.TOO_MANY_OPS)
+            && !LiveCluster.isError(failed, WireError.REQUEST_TOO_LARGE)) {
           throw failed;
         }
         if (changes.size() == 1) {
@@ -121,7 +122,7 @@ final class GuardedWriter {
     TxnRequest.Builder txn = TxnRequest.newBuilder();
     changes.forEach(txn::mergeFrom);
     if (comparesPrefix) {
-      txn.addCompare(modified(prefix, Compare.CompareResult.LESS, revision + 1));
+      txn.addCompare(modRevisionCompare(prefix, Compare.CompareResult.LESS, revision + 1));
     }
     TxnResponse response = cluster.commit(txn.build());
     if (!response.getSucceeded()) {

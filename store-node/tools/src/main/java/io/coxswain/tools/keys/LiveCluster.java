@@ -33,7 +33,7 @@ import java.util.Set;
 /// The client that a prefix restore uses for the running cluster. After a transient failure it
 /// tries the next member. Not thread-safe.
 public final class LiveCluster implements AutoCloseable {
-  private static final Duration CALL_MAX = Duration.ofSeconds(30);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final int ATTEMPTS = 8;
   private static final int PAGE_KEYS_MAX = 1024;
@@ -56,7 +56,7 @@ public final class LiveCluster implements AutoCloseable {
   public ReadLogResponse position() throws IOException {
     return call(member ->
         LogGrpc.newBlockingStub(member)
-            .withDeadlineAfter(CALL_MAX)
+            .withDeadlineAfter(CALL_TIMEOUT)
             .read(ReadLogRequest.getDefaultInstance()));
   }
 
@@ -117,7 +117,7 @@ public final class LiveCluster implements AutoCloseable {
       exists =
           call(member ->
               LeaseGrpc.newBlockingStub(member)
-                      .withDeadlineAfter(CALL_MAX)
+                      .withDeadlineAfter(CALL_TIMEOUT)
                       .leaseTimeToLive(request)
                       .getTTL()
                   >= 0);
@@ -136,16 +136,16 @@ public final class LiveCluster implements AutoCloseable {
     return response;
   }
 
-  static boolean is(IOException failure, WireError error) {
+  static boolean isError(IOException failure, WireError error) {
     return error.text().equals(Status.fromThrowable(failure).getDescription());
   }
 
   private static AdminGrpc.AdminBlockingStub admin(Channel member) {
-    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
+    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
   }
 
   private static KVGrpc.KVBlockingStub kv(Channel member) {
-    return KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
+    return KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
   }
 
   private <T> T call(Connection.Calls<T> calls) throws IOException {
@@ -154,13 +154,13 @@ public final class LiveCluster implements AutoCloseable {
       try {
         return connection.call(calls);
       } catch (IOException failed) {
-        if (is(failed, WireError.USER_EMPTY) || is(failed, WireError.PERMISSION_DENIED)) {
+        if (isError(failed, WireError.USER_EMPTY) || isError(failed, WireError.PERMISSION_DENIED)) {
           throw new IOException(
               failed.getMessage() + "; pass --credentials of a user with the role root", failed);
         }
         boolean retriable =
             TRANSIENT.contains(Status.fromThrowable(failed).getCode())
-                || is(failed, WireError.TOO_MANY_REQUESTS);
+                || isError(failed, WireError.TOO_MANY_REQUESTS);
         if (!retriable || attempt == ATTEMPTS) {
           throw failed;
         }

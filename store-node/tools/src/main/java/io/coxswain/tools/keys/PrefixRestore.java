@@ -63,9 +63,9 @@ public final class PrefixRestore {
     long revision = cluster.count(prefix).getHeader().getRevision();
     SpaceCheck space = cluster.spaceCheck();
     new PrefixDiff(prefix, past, cluster, leases)
-        .visit(revision, difference -> list(difference, space));
+        .visit(revision, difference -> recordDifference(difference, space));
     summarize();
-    space.require();
+    space.requireEnoughSpace();
     output.messages().accept("This was a dry run: nothing was changed.");
   }
 
@@ -77,11 +77,11 @@ public final class PrefixRestore {
     try {
       space = plan(diff, deletes, puts);
     } catch (IOException failed) {
-      throw new IOException("nothing was restored: " + Failures.words(failed), failed);
+      throw new IOException("nothing was restored: " + Failures.describe(failed), failed);
     }
     summarize();
-    space.require();
-    if (changes() == 0) {
+    space.requireEnoughSpace();
+    if (changeCount() == 0) {
       output.messages().accept("There is nothing to change.");
       return;
     }
@@ -97,7 +97,7 @@ public final class PrefixRestore {
     } catch (IOException failed) {
       throw new IOException(
           "the restore is incomplete after %d of %d changes: %s. Run the command again to finish it, or with %s to undo it"
-              .formatted(writer.written(), changes(), Failures.words(failed), undo),
+              .formatted(writer.written(), changeCount(), Failures.describe(failed), undo),
           failed);
     }
     output
@@ -125,9 +125,9 @@ public final class PrefixRestore {
             if (difference.current().getModRevision() > startRevision()) {
               throw new ConcurrentWrite(KeyText.name(difference.wanted().getKey()));
             }
-            list(difference, space);
+            recordDifference(difference, space);
             if (difference.needsWrite()) {
-              GuardedWriter.change(difference)
+              GuardedWriter.toTxn(difference)
                   .writeDelimitedTo(difference.action() == Action.DELETE ? deletes : puts);
             }
           });
@@ -141,7 +141,7 @@ public final class PrefixRestore {
           change != null;
           change = TxnRequest.parseDelimitedFrom(in)) {
         writer.add(change);
-        output.progress().accept("wrote " + writer.written() + " of " + changes() + " changes");
+        output.progress().accept("wrote " + writer.written() + " of " + changeCount() + " changes");
       }
     }
   }
@@ -161,7 +161,7 @@ public final class PrefixRestore {
         });
   }
 
-  private void list(Difference difference, SpaceCheck space) {
+  private void recordDifference(Difference difference, SpaceCheck space) {
     space.add(difference);
     counts.add(difference.action());
     detaches |= difference.detaches();
@@ -190,7 +190,7 @@ public final class PrefixRestore {
     return lease == 0 ? "" : "  (lease %x)".formatted(lease);
   }
 
-  private int changes() {
+  private int changeCount() {
     return counts.size() - counts.count(Action.KEEP) - counts.count(Action.SKIP);
   }
 

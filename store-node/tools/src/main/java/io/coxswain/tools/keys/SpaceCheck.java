@@ -63,7 +63,7 @@ final class SpaceCheck {
   }
 
   /// @throws IOException with every limit that the changes would exceed
-  void require() throws IOException {
+  void requireEnoughSpace() throws IOException {
     List<String> shortages = new ArrayList<>();
     if (total.puts > 0) {
       checkCluster(shortages);

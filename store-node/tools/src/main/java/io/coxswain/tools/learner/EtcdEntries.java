@@ -33,20 +33,20 @@ final class EtcdEntries {
 
   private EtcdEntries() {}
 
-  static ImportedChange change(Entry entry) throws IOException {
+  static ImportedChange toChange(Entry entry) throws IOException {
     ImportedChange.Builder change = ImportedChange.newBuilder().setIndex(entry.getIndex());
     InternalRaftRequest request =
         InternalRaftRequest.parseFrom(
             entry.getType() == EntryType.EntryNormal ? entry.getData() : ByteString.EMPTY);
     if (!request.getUnknownFields().asMap().isEmpty()) {
-      throw Feed.broken(
+      throw Feed.permanentFailure(
           "entry %d of etcd's Raft log has a request type that the importer does not support"
               .formatted(entry.getIndex()));
     }
     if (request.hasCompaction() || request.hasLeaseGrant() || request.hasLeaseCheckpoint()) {
       // etcd authorizes these requests before it proposes them, if at all, and not when it applies
       // them.
-      change.setRequest(Target.unjudged(request.toBuilder()));
+      change.setRequest(Target.encodePreauthorized(request.toBuilder()));
     } else if (request.getAllFields().keySet().stream()
         .anyMatch(field -> !WITHOUT_EFFECT.contains(field.getName()))) {
       change.setRequest(entry.getData());

@@ -20,20 +20,20 @@ final class Follower {
 
   /// Vote requests are ignored for this long after a message from the leader (thesis 4.2.3). The
   /// value is etcd's default election timeout.
-  private static final Duration LEADER_TRUSTED = Duration.ofSeconds(1);
+  private static final Duration LEADER_LEASE = Duration.ofSeconds(1);
 
   private static final ByteString TRANSFER = ByteString.copyFromUtf8("CampaignTransfer");
 
   private final Journal journal;
   private final LongSupplier nanos;
   private LearnerState state;
-  private long trustedUntilNanos;
+  private long leaseEndNanos;
 
   Follower(Journal journal, LongSupplier nanos) throws IOException {
     this.journal = journal;
     this.nanos = nanos;
     this.state = LearnerState.parseFrom(journal.get(STATE));
-    this.trustedUntilNanos = nanos.getAsLong();
+    this.leaseEndNanos = nanos.getAsLong();
   }
 
   synchronized LearnerState state() {
@@ -41,45 +41,45 @@ final class Follower {
   }
 
   synchronized Optional<Message> step(Message message) throws IOException {
-    Optional<Message.Builder> answer =
+    Optional<Message.Builder> response =
         switch (message.getType()) {
           case MsgApp, MsgHeartbeat, MsgSnap ->
-              Optional.of(fromLeader(message).setTerm(state.getTerm()));
+              Optional.of(handleLeaderMessage(message).setTerm(state.getTerm()));
           case MsgPreVote, MsgVote ->
-              nanos.getAsLong() - trustedUntilNanos < 0 && !message.getContext().equals(TRANSFER)
+              nanos.getAsLong() - leaseEndNanos < 0 && !message.getContext().equals(TRANSFER)
                   ? Optional.empty()
-                  : Optional.of(vote(message));
+                  : Optional.of(handleVoteRequest(message));
           default -> Optional.empty();
         };
-    return answer.map(found -> found.setFrom(message.getTo()).setTo(message.getFrom()).build());
+    return response.map(found -> found.setFrom(message.getTo()).setTo(message.getFrom()).build());
   }
 
-  private Message.Builder fromLeader(Message message) throws IOException {
-    Message.Builder answer = Message.newBuilder().setType(MessageType.MsgAppResp);
+  private Message.Builder handleLeaderMessage(Message message) throws IOException {
+    Message.Builder response = Message.newBuilder().setType(MessageType.MsgAppResp);
     if (message.getTerm() < state.getTerm()) {
-      return answer;
+      return response;
     } // the higher term in the response makes the sender step down
-    enter(message.getTerm());
-    trustedUntilNanos = nanos.getAsLong() + LEADER_TRUSTED.toNanos();
+    advanceTerm(message.getTerm());
+    leaseEndNanos = nanos.getAsLong() + LEADER_LEASE.toNanos();
     if (message.getType() == MessageType.MsgHeartbeat) {
       commit(Math.min(message.getCommit(), state.getLastIndex()));
-      return answer.setType(MessageType.MsgHeartbeatResp).setContext(message.getContext());
+      return response.setType(MessageType.MsgHeartbeatResp).setContext(message.getContext());
     }
     if (message.getType() == MessageType.MsgSnap) {
-      install(message.getSnapshot().getMetadata());
-      return answer.setIndex(state.getCommit());
+      installSnapshot(message.getSnapshot().getMetadata());
+      return response.setIndex(state.getCommit());
     }
     if (message.getIndex() < state.getCommit()) {
-      return answer.setIndex(state.getCommit());
+      return response.setIndex(state.getCommit());
     }
-    if (!holds(message.getIndex(), message.getLogTerm())) {
-      return answer
+    if (!matchesTerm(message.getIndex(), message.getLogTerm())) {
+      return response
           .setReject(true)
           .setIndex(message.getIndex())
           .setRejectHint(state.getCommit())
           .setLogTerm(termAt(state.getCommit()));
     }
-    return answer.setIndex(append(message));
+    return response.setIndex(append(message));
   }
 
   /// Appends the entries, and returns the last index that is known to match the leader's log.
@@ -88,7 +88,7 @@ final class Follower {
     long first = message.getIndex() + 1;
     long last = message.getIndex() + entries.size();
     int known = 0;
-    while (known < entries.size() && holds(first + known, entries.get(known).getTerm())) {
+    while (known < entries.size() && matchesTerm(first + known, entries.get(known).getTerm())) {
       known++;
     }
     if (known < entries.size()) {
@@ -98,9 +98,9 @@ final class Follower {
     return last;
   }
 
-  private void install(SnapshotMetadata snapshot) throws IOException {
+  private void installSnapshot(SnapshotMetadata snapshot) throws IOException {
     long index = snapshot.getIndex();
-    if (index <= state.getCommit() || holds(index, snapshot.getTerm())) {
+    if (index <= state.getCommit() || matchesTerm(index, snapshot.getTerm())) {
       commit(index);
     } else {
       save(
@@ -109,31 +109,31 @@ final class Follower {
     }
   }
 
-  private Message.Builder vote(Message request) throws IOException {
-    boolean binding = request.getType() == MessageType.MsgVote;
-    if (binding) {
-      enter(request.getTerm());
+  private Message.Builder handleVoteRequest(Message request) throws IOException {
+    boolean realVote = request.getType() == MessageType.MsgVote;
+    if (realVote) {
+      advanceTerm(request.getTerm());
     }
     long lastTerm = termAt(state.getLastIndex());
     boolean upToDate =
         request.getLogTerm() > lastTerm
             || (request.getLogTerm() == lastTerm && request.getIndex() >= state.getLastIndex());
-    boolean free =
-        binding
+    boolean canVote =
+        realVote
             ? request.getTerm() == state.getTerm()
                 && (state.getVote() == 0 || state.getVote() == request.getFrom())
             : request.getTerm() > state.getTerm();
-    boolean granted = upToDate && free;
-    if (granted && binding) {
+    boolean granted = upToDate && canVote;
+    if (granted && realVote) {
       save(state.toBuilder().setVote(request.getFrom()), List.of());
     }
     return Message.newBuilder()
-        .setType(binding ? MessageType.MsgVoteResp : MessageType.MsgPreVoteResp)
+        .setType(realVote ? MessageType.MsgVoteResp : MessageType.MsgPreVoteResp)
         .setReject(!granted)
         .setTerm(granted ? request.getTerm() : state.getTerm());
   }
 
-  private void enter(long term) throws IOException {
+  private void advanceTerm(long term) throws IOException {
     if (term > state.getTerm()) {
       save(state.toBuilder().setTerm(term).clearVote(), List.of());
     }
@@ -145,7 +145,7 @@ final class Follower {
     }
   }
 
-  private boolean holds(long index, long term) throws IOException {
+  private boolean matchesTerm(long index, long term) throws IOException {
     return index <= state.getLastIndex() && termAt(index) == term;
   }
 

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class LearnerFeed implements Feed {
   private static final Logger LOG = LoggerFactory.getLogger(LearnerFeed.class);
   private static final String IDENTITY = "identity";
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final Remote etcd;
   private final Journal journal;
@@ -62,19 +62,21 @@ public final class LearnerFeed implements Feed {
     this.journal = journal;
     this.url = address.url().toString();
     this.tls =
-        url.startsWith("https:") ? Optional.of(address.certificates().context()) : Optional.empty();
+        url.startsWith("https:")
+            ? Optional.of(address.certificates().sslContext())
+            : Optional.empty();
     this.follower = new Follower(journal, System::nanoTime);
     this.self = LearnerIdentity.parseFrom(journal.get(IDENTITY));
     this.port = new PeerPort(address.socket(), tls, follower, journal, snapshot);
     // Serve peers immediately: if the learner was promoted, etcd may have no quorum without it.
-    port.open(self);
+    port.setIdentity(self);
   }
 
   @Override
   public Duration receive() throws IOException {
     if (self.getMemberId() == 0) {
       join();
-      return LOOK_EVERY;
+      return CHECK_INTERVAL;
     }
     Optional<Member> own = Optional.empty();
     streams.values().removeIf(stream -> !stream.isAlive());
@@ -91,18 +93,19 @@ public final class LearnerFeed implements Feed {
                     .start(new PeerStream(self, id, member.getPeerURLs(0), tls, port)));
       }
     }
-    if (!own.orElseThrow(() -> Feed.broken("the importer was removed from the etcd cluster"))
+    if (!own.orElseThrow(
+            () -> Feed.permanentFailure("the importer was removed from the etcd cluster"))
         .getIsLearner()) {
       throw new IOException(
           "THE IMPORTER WAS PROMOTED: etcd's quorum depends on a voter that cannot become the leader. Switch over now, or run etcdctl member remove %x"
               .formatted(self.getMemberId()));
     }
-    if (!port.isCalled()) {
+    if (!port.hasConnectedPeer()) {
       throw new IOException(
           "no etcd member can reach the importer at %s; check etcd's logs for the reason"
               .formatted(url));
     }
-    return LOOK_EVERY;
+    return CHECK_INTERVAL;
   }
 
   /// Joins etcd as a learner. It always gets a new member ID, because an importer that lost its
@@ -118,7 +121,7 @@ public final class LearnerFeed implements Feed {
       throw new IOException(
           "the importer does not join etcd while etcd reports an error: " + status.getErrors(0));
     }
-    remove(member ->
+    removeMembers(member ->
         member.getIsLearner()
             && member.getName().isEmpty()
             && member.getPeerURLsList().equals(List.of(url)));
@@ -134,7 +137,7 @@ public final class LearnerFeed implements Feed {
             .build();
     journal.put(IDENTITY, identity);
     self = identity;
-    port.open(self);
+    port.setIdentity(self);
     LOG.atInfo()
         .addKeyValue("member", Long.toHexString(self.getMemberId()))
         .log("joined etcd as a learner");
@@ -146,7 +149,7 @@ public final class LearnerFeed implements Feed {
         .getMembersList();
   }
 
-  private void remove(Predicate<Member> ours) throws IOException {
+  private void removeMembers(Predicate<Member> ours) throws IOException {
     for (Member member : members().stream().filter(ours).toList()) {
       var _ =
           call(cluster ->
@@ -157,13 +160,13 @@ public final class LearnerFeed implements Feed {
   private <T> T call(Function<ClusterGrpc.ClusterBlockingStub, T> call) throws IOException {
     return etcd.connection()
         .call(member ->
-            call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_MAX)));
+            call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_TIMEOUT)));
   }
 
   /// Whether any entry is committed. This does not wait for a snapshot, because etcd sends none
   /// while it has its whole log.
   @Override
-  public boolean hasBegun() {
+  public boolean hasStarted() {
     return follower.state().getCommit() > 0;
   }
 
@@ -172,14 +175,14 @@ public final class LearnerFeed implements Feed {
     long applied = target.position().getState().getIndex();
     LearnerState log = follower.state();
     if (applied < log.getBaseIndex()) {
-      throw Feed.broken(
+      throw Feed.permanentFailure(
           "the importer has fallen behind the Raft log that etcd retains"
               + " (--snapshot-catchup-entries)");
     }
     journal.trim(Math.min(applied, log.getCommit()));
     ImportRequest.Builder request = ImportRequest.newBuilder();
     for (ByteString entry : journal.read(applied + 1, log.getCommit(), BATCH_BYTES)) {
-      request.addChanges(EtcdEntries.change(Entry.parseFrom(entry)));
+      request.addChanges(EtcdEntries.toChange(Entry.parseFrom(entry)));
     }
     if (request.getChangesCount() > 0) {
       target.apply(request);
@@ -188,7 +191,7 @@ public final class LearnerFeed implements Feed {
   }
 
   @Override
-  public boolean hasReached(ImportResponse target, StatusResponse source) {
+  public boolean hasCaughtUp(ImportResponse target, StatusResponse source) {
     return target.getState().getIndex() >= source.getRaftIndex();
   }
 
@@ -199,7 +202,7 @@ public final class LearnerFeed implements Feed {
   @Override
   public void leave() throws IOException {
     if (self.getMemberId() != 0) {
-      remove(member -> member.getID() == self.getMemberId());
+      removeMembers(member -> member.getID() == self.getMemberId());
     }
     port.close();
   }

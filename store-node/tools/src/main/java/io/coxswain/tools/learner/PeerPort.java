@@ -45,15 +45,15 @@ final class PeerPort implements AutoCloseable {
   /// The keepalive interval. etcd closes a stream after 5 s of silence.
   private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
-  private static final int ANSWERS_MAX = 4096;
+  private static final int RESPONSES_MAX = 4096;
   private static final int NO_BODY = -1;
-  private static final int ENDLESS = 0;
+  private static final int CHUNKED = 0;
 
   private final HttpServer server;
   private final Follower follower;
   private final Journal journal;
   private final FirstSnapshot snapshot;
-  private final Map<String, BlockingQueue<Message>> answers = new ConcurrentHashMap<>();
+  private final Map<String, BlockingQueue<Message>> responses = new ConcurrentHashMap<>();
   private volatile LearnerIdentity self = LearnerIdentity.getDefaultInstance();
 
   /// @param tls if present, every peer must present a client certificate
@@ -67,7 +67,7 @@ final class PeerPort implements AutoCloseable {
     this.follower = follower;
     this.journal = journal;
     this.snapshot = snapshot;
-    server = tls.isPresent() ? secured(tls.get()) : HttpServer.create();
+    server = tls.isPresent() ? createHttpsServer(tls.get()) : HttpServer.create();
     server.bind(address, 0);
     server.setExecutor(
         Executors.newCachedThreadPool(Thread.ofPlatform().name("peer").daemon().factory()));
@@ -75,7 +75,7 @@ final class PeerPort implements AutoCloseable {
     server.start();
   }
 
-  private static HttpServer secured(SSLContext tls) throws IOException {
+  private static HttpServer createHttpsServer(SSLContext tls) throws IOException {
     HttpsServer server = HttpsServer.create();
     server.setHttpsConfigurator(
         new HttpsConfigurator(tls) {
@@ -90,13 +90,13 @@ final class PeerPort implements AutoCloseable {
   }
 
   /// Sets the learner's identity. Until it has a member ID, every request gets HTTP 404.
-  void open(LearnerIdentity identity) {
+  void setIdentity(LearnerIdentity identity) {
     self = identity;
   }
 
   /// Whether any member has a message stream open to this port.
-  boolean isCalled() {
-    return !answers.isEmpty();
+  boolean hasConnectedPeer() {
+    return !responses.isEmpty();
   }
 
   /// Passes a message to the follower. `MsgSnap` is ignored, because it is valid only together with
@@ -111,9 +111,9 @@ final class PeerPort implements AutoCloseable {
     if (message.getTo() == self.getMemberId()) {
       follower
           .step(message)
-          .ifPresent(answer ->
-              Optional.ofNullable(answers.get(Long.toHexString(answer.getTo())))
-                  .ifPresent(queue -> queue.offer(answer)));
+          .ifPresent(response ->
+              Optional.ofNullable(responses.get(Long.toHexString(response.getTo())))
+                  .ifPresent(queue -> queue.offer(response)));
     }
   }
 
@@ -127,13 +127,13 @@ final class PeerPort implements AutoCloseable {
       PeerWire.headers(self).forEach(exchange.getResponseHeaders()::set);
       switch (path) {
         case "/version" ->
-            answer(
+            respond(
                 exchange,
                 "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\"}"
                     .formatted(self.getVersion(), self.getVersion().replaceFirst("\\d+$", "0")));
         case "/raft/probing" ->
-            answer(exchange, "{\"OK\":true,\"Now\":\"%s\"}".formatted(Instant.now()));
-        case "/downgrade/enabled" -> answer(exchange, "false");
+            respond(exchange, "{\"OK\":true,\"Now\":\"%s\"}".formatted(Instant.now()));
+        case "/downgrade/enabled" -> respond(exchange, "false");
         default -> handleRaft(exchange, isForUs(exchange.getRequestHeaders()) ? path : "");
       }
     } catch (IOException broken) {
@@ -152,16 +152,16 @@ final class PeerPort implements AutoCloseable {
   private void handleRaft(HttpExchange exchange, String path)
       throws IOException, InterruptedException {
     if (path.startsWith(PeerWire.MESSAGES)) {
-      exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, ENDLESS);
-      sendAnswers(path.substring(PeerWire.MESSAGES.length()), exchange.getResponseBody());
+      exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, CHUNKED);
+      sendResponses(path.substring(PeerWire.MESSAGES.length()), exchange.getResponseBody());
     } else if (path.startsWith("/raft/stream/msgapp/")) {
-      exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, ENDLESS);
-      sendNoAppends(exchange.getResponseBody());
+      exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, CHUNKED);
+      sendKeepalives(exchange.getResponseBody());
     } else if (path.equals("/raft")) {
       deliver(Message.parseFrom(exchange.getRequestBody().readNBytes(PeerWire.MESSAGE_BYTES_MAX)));
       exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, NO_BODY);
     } else if (path.equals("/raft/snapshot")) {
-      takeSnapshot(exchange.getRequestBody());
+      receiveSnapshot(exchange.getRequestBody());
       exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, NO_BODY);
     } else {
       exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, NO_BODY);
@@ -170,7 +170,7 @@ final class PeerPort implements AutoCloseable {
 
   /// Receives a snapshot from the leader. etcd sends the file without the SHA-256 trailer, so this
   /// appends it.
-  private void takeSnapshot(InputStream body) throws IOException {
+  private void receiveSnapshot(InputStream body) throws IOException {
     Message message = PeerWire.read(body);
     if (message.getType() != MessageType.MsgSnap || message.getTo() != self.getMemberId()) {
       throw new IOException("the message is not a snapshot for this member");
@@ -188,16 +188,16 @@ final class PeerPort implements AutoCloseable {
   }
 
   /// Streams Raft responses to one member. One fsync of the journal covers each batch of responses.
-  private void sendAnswers(String member, OutputStream stream)
+  private void sendResponses(String member, OutputStream stream)
       throws IOException, InterruptedException {
-    BlockingQueue<Message> queue = new ArrayBlockingQueue<>(ANSWERS_MAX);
-    answers.put(member, queue);
+    BlockingQueue<Message> queue = new ArrayBlockingQueue<>(RESPONSES_MAX);
+    responses.put(member, queue);
     try {
       List<Message> waiting = new ArrayList<>(List.of(PeerWire.LINK_HEARTBEAT));
-      while (answers.containsValue(queue)) {
+      while (responses.containsValue(queue)) {
         journal.sync();
-        for (Message answer : waiting) {
-          PeerWire.write(answer, stream);
+        for (Message response : waiting) {
+          PeerWire.write(response, stream);
         }
         stream.flush();
         waiting.clear();
@@ -207,13 +207,13 @@ final class PeerPort implements AutoCloseable {
         queue.drainTo(waiting);
       }
     } finally {
-      answers.remove(member, queue);
+      responses.remove(member, queue);
     }
   }
 
   /// Sends only keepalives on the `msgapp` stream until the peer disconnects. If the stream were
   /// rejected, etcd would retry ten times a second.
-  private static void sendNoAppends(OutputStream stream) throws IOException, InterruptedException {
+  private static void sendKeepalives(OutputStream stream) throws IOException, InterruptedException {
     while (true) {
       stream.write(0);
       stream.flush();
@@ -221,7 +221,7 @@ final class PeerPort implements AutoCloseable {
     }
   }
 
-  private static void answer(HttpExchange exchange, String json) throws IOException {
+  private static void respond(HttpExchange exchange, String json) throws IOException {
     exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, json.length());
     exchange.getResponseBody().write(json.getBytes(UTF_8));
   }

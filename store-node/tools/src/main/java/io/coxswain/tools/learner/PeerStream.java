@@ -19,7 +19,7 @@ record PeerStream(
     LearnerIdentity self, long member, String url, Optional<SSLContext> tls, PeerPort port)
     implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStream.class);
-  private static final int SILENCE_MILLIS_MAX = 5000;
+  private static final int TIMEOUT_MILLIS = 5000;
 
   @Override
   public void run() {
@@ -32,8 +32,8 @@ record PeerStream(
       if (call instanceof HttpsURLConnection secured) {
         tls.ifPresent(context -> secured.setSSLSocketFactory(context.getSocketFactory()));
       }
-      call.setConnectTimeout(SILENCE_MILLIS_MAX);
-      call.setReadTimeout(SILENCE_MILLIS_MAX);
+      call.setConnectTimeout(TIMEOUT_MILLIS);
+      call.setReadTimeout(TIMEOUT_MILLIS);
       PeerWire.headers(self).forEach(call::setRequestProperty);
       call.setRequestProperty("X-Raft-To", Long.toHexString(member));
       try (InputStream in = new BufferedInputStream(call.getInputStream())) {

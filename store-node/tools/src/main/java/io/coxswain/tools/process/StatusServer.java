@@ -38,30 +38,31 @@ public final class StatusServer implements AutoCloseable {
     server.createContext(
         "/status",
         exchange ->
-            answer(exchange, HttpURLConnection.HTTP_OK, JsonFormat.printer().print(report.get())));
+            respond(exchange, HttpURLConnection.HTTP_OK, JsonFormat.printer().print(report.get())));
     server.start();
   }
 
-  public void show(String path, Supplier<String> page) {
-    server.createContext(path, exchange -> answer(exchange, HttpURLConnection.HTTP_OK, page.get()));
+  public void servePublic(String path, Supplier<String> page) {
+    server.createContext(
+        path, exchange -> respond(exchange, HttpURLConnection.HTTP_OK, page.get()));
   }
 
   /// Supplies the current bearer token for the protected endpoints.
   public interface Token {
-    String now() throws IOException;
+    String current() throws IOException;
   }
 
   /// Passes the requests below a path to the handler, if they carry the bearer token.
-  public void serve(String path, Token token, HttpHandler handler) {
+  public void serveAuthenticated(String path, Token token, HttpHandler handler) {
     server.createContext(
         path,
         exchange -> {
-          String shown = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+          String presented = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
           if (MessageDigest.isEqual(
-              shown.getBytes(UTF_8), ("Bearer " + token.now()).getBytes(UTF_8))) {
+              presented.getBytes(UTF_8), ("Bearer " + token.current()).getBytes(UTF_8))) {
             handler.handle(exchange);
           } else {
-            answer(
+            respond(
                 exchange,
                 HttpURLConnection.HTTP_FORBIDDEN,
                 "the bearer token is missing or invalid\n");
@@ -70,27 +71,27 @@ public final class StatusServer implements AutoCloseable {
   }
 
   /// Serves `POST /requests/NAME` for clients that send the bearer token.
-  public void takeRequests(Token token, Consumer<String> requests) {
+  public void acceptRequests(Token token, Consumer<String> requests) {
     String path = "/requests/";
-    serve(
+    serveAuthenticated(
         path,
         token,
         exchange -> {
           String name = exchange.getRequestURI().getPath().substring(path.length());
           if (!exchange.getRequestMethod().equals("POST") || !name.matches("[\\w.-]{1,64}")) {
-            answer(
+            respond(
                 exchange,
                 HttpURLConnection.HTTP_BAD_REQUEST,
                 "use POST /requests/NAME, where NAME has 1 to 64 letters, digits, dots, hyphens or"
                     + " underscores\n");
           } else {
             requests.accept(name);
-            answer(exchange, HttpURLConnection.HTTP_ACCEPTED, "accepted\n");
+            respond(exchange, HttpURLConnection.HTTP_ACCEPTED, "accepted\n");
           }
         });
   }
 
-  private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+  private static void respond(HttpExchange exchange, int status, String text) throws IOException {
     try (exchange) {
       byte[] body = text.getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");

@@ -43,22 +43,23 @@ public final class Worker {
     try {
       Duration next = task.step();
       problem()
-          .ifPresent(over ->
+          .ifPresent(resolved ->
               LOG.atInfo()
-                  .addKeyValue("reason", over.getMessage())
+                  .addKeyValue("reason", resolved.getMessage())
                   .log("recovered from a failure"));
       problem = null;
       consecutiveFailures = 0;
       return next;
     } catch (IOException | RuntimeException failed) {
-      Problem now = describe(failed);
-      if (!now.equals(problem)) {
+      Problem current = describe(failed);
+      if (!current.equals(problem)) {
         LOG.atWarn()
-            .addKeyValue("reason", now.getMessage())
+            .addKeyValue("reason", current.getMessage())
             .log("a step failed and will be retried");
       }
       // Do not report the first failed request to a member, which is normal during a restart.
-      problem = consecutiveFailures == 0 && now.getKind() == Problem.Kind.MEMBERS ? null : now;
+      problem =
+          consecutiveFailures == 0 && current.getKind() == Problem.Kind.MEMBERS ? null : current;
       failures.incrementAndGet();
       return backoff.after(++consecutiveFailures);
     }
@@ -68,13 +69,13 @@ public final class Worker {
     Problem.Builder problem = Problem.newBuilder();
     return switch (failed) {
       case StorageFailure _ ->
-          problem.setKind(Problem.Kind.STORAGE).setMessage(Failures.words(failed)).build();
+          problem.setKind(Problem.Kind.STORAGE).setMessage(Failures.describe(failed)).build();
       case StatusRuntimeException _ ->
           problem
               .setKind(Problem.Kind.MEMBERS)
-              .setMessage("a request to the members failed: " + Failures.words(failed))
+              .setMessage("a request to the members failed: " + Failures.describe(failed))
               .build();
-      default -> problem.setMessage(Failures.words(failed)).build();
+      default -> problem.setMessage(Failures.describe(failed)).build();
     };
   }
 

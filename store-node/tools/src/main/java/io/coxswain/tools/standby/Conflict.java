@@ -21,7 +21,7 @@ final class Conflict extends IOException {
 
   /// Explains why a standby cannot follow the remote cluster.
   static Conflict notPrimaryOf(StandbyStatus standby, StandbyStatus remote) {
-    return Incarnations.ended(remote, standby.getState().getPrimary().getIncarnation())
+    return Incarnations.findEnded(remote, standby.getState().getPrimary().getIncarnation())
         .map(ended ->
             new Conflict(
                 "the primary's history differs from the standby's, because a quorum recovery continued it from revision %d, and the standby is at revision %d; to keep the standby's data, promote it with --force; otherwise %s"

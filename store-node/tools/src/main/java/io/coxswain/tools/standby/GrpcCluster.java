@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /// The gRPC client of a cluster. A failed call is retried on each other member. Not thread-safe.
 public final class GrpcCluster implements Cluster, AutoCloseable {
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
-  private static final Duration HASH_MAX = Duration.ofMinutes(30);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration HASH_TIMEOUT = Duration.ofMinutes(30);
 
   private final Connection connection;
 
@@ -48,15 +48,16 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   }
 
   private static StandbyGrpc.StandbyBlockingStub standby(Channel member) {
-    return StandbyGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
+    return StandbyGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
   }
 
   @Override
   public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
     ReadLogRequest request = ReadLogRequest.newBuilder().setFromIndex(fromIndex).build();
-    for (int i = 0; i < connection.members(); i++) {
+    for (int i = 0; i < connection.addressCount(); i++) {
       ReadLogResponse log =
-          call(member -> LogGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).read(request));
+          call(member ->
+              LogGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT).read(request));
       if (!LogResponses.isReleased(fromIndex, log)) {
         return Optional.of(log);
       }
@@ -75,7 +76,7 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
         return Optional.of(
             MaintenanceGrpc.newBlockingStub(member)
                 .withInterceptors(FreshHash.interceptor())
-                .withDeadlineAfter(HASH_MAX)
+                .withDeadlineAfter(HASH_TIMEOUT)
                 .hashKV(HashKVRequest.newBuilder().setRevision(revision).build()));
       } catch (StatusRuntimeException failed) {
         if (WireError.COMPACTED.text().equals(failed.getStatus().getDescription())) {

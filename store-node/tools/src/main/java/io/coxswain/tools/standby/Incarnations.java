@@ -9,13 +9,13 @@ final class Incarnations {
   private Incarnations() {}
 
   /// The record of an incarnation, if a quorum recovery of this cluster has ended it.
-  static Optional<EarlierIncarnation> ended(StandbyStatus cluster, long incarnation) {
+  static Optional<EarlierIncarnation> findEnded(StandbyStatus cluster, long incarnation) {
     return cluster.getEarlierIncarnationsList().stream()
         .filter(earlier -> earlier.getIncarnation() == incarnation)
         .findFirst();
   }
 
-  static boolean isOrWas(StandbyStatus cluster, long incarnation) {
-    return cluster.getIncarnation() == incarnation || ended(cluster, incarnation).isPresent();
+  static boolean isCurrentOrEarlier(StandbyStatus cluster, long incarnation) {
+    return cluster.getIncarnation() == incarnation || findEnded(cluster, incarnation).isPresent();
   }
 }

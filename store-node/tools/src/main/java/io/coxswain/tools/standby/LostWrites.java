@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /// Lists the key changes that a fenced primary has and its successor lacks.
 public final class LostWrites {
   private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
-  private static final Duration WATCH_MAX = Duration.ofMinutes(30);
+  private static final Duration WATCH_TIMEOUT = Duration.ofMinutes(30);
 
   /// A member ignores a progress request while the watcher is catching up, so it is repeated.
   private static final Duration PROGRESS_EVERY = Duration.ofMillis(200);
@@ -55,7 +55,7 @@ public final class LostWrites {
     }
     StandbyStatus old = fenced.describe();
     long predecessor = promotion.getPredecessor().getIncarnation();
-    if (!Incarnations.isOrWas(old, predecessor)) {
+    if (!Incarnations.isCurrentOrEarlier(old, predecessor)) {
       throw new Conflict(
           "the remote endpoints do not belong to the previous primary; if it was restored, its"
               + " extra writes are gone");
@@ -66,7 +66,7 @@ public final class LostWrites {
     }
     // After a quorum recovery, the fenced cluster may have reused revisions that its successor has.
     long kept =
-        Incarnations.ended(old, predecessor)
+        Incarnations.findEnded(old, predecessor)
             .map(EarlierIncarnation::getRevision)
             .orElse(Long.MAX_VALUE);
     long first = Math.min(promotion.getRevision(), kept) + 1;
@@ -81,7 +81,7 @@ public final class LostWrites {
   /// next revision to watch.
   private long watch(Channel member) throws IOException {
     BlockingClientCall<WatchRequest, WatchResponse> call =
-        WatchGrpc.newBlockingV2Stub(member).withDeadlineAfter(WATCH_MAX).watch();
+        WatchGrpc.newBlockingV2Stub(member).withDeadlineAfter(WATCH_TIMEOUT).watch();
     try {
       call.write(
           WatchRequest.newBuilder()
@@ -99,7 +99,7 @@ public final class LostWrites {
           next = compactedBefore;
           break;
         }
-        take(response);
+        handleResponse(response);
       }
       return next;
     } catch (StatusException failed) {
@@ -112,7 +112,7 @@ public final class LostWrites {
     }
   }
 
-  private void take(WatchResponse response) throws IOException {
+  private void handleResponse(WatchResponse response) throws IOException {
     if (response.getCanceled()) {
       throw new IOException("the watch was canceled: " + response.getCancelReason());
     }

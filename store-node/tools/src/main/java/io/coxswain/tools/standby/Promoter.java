@@ -51,7 +51,7 @@ public final class Promoter {
     } catch (IOException failed) {
       throw new IOException(
           "the switchover is incomplete, and both clusters may reject writes: %s. Promote this cluster again. If one cluster stays down, promote the other with --force."
-              .formatted(Failures.words(failed)),
+              .formatted(Failures.describe(failed)),
           failed);
     }
     progress.accept("This cluster is the primary. The other one is its standby.");
@@ -71,21 +71,22 @@ public final class Promoter {
     } catch (IOException unreachable) {
       throw new IOException(
           "a planned switchover needs the primary: %s. Nothing was changed. If the primary is lost, add --force."
-              .formatted(Failures.words(unreachable)),
+              .formatted(Failures.describe(unreachable)),
           unreachable);
     }
-    if (!Replicator.follows(standby, primary)) {
+    if (!Replicator.isStandbyOf(standby, primary)) {
       throw Conflict.notPrimaryOf(standby, primary);
     }
     Role role = primary.getState().getRole();
     if (role == Role.FENCED || primary.getState().getPromotion().getMustFence()) {
       throw new Conflict("a forced promotion has separated the clusters; " + Conflict.SEED_AGAIN);
     }
-    if (Incarnations.ended(standby, primary.getState().getPrimary().getIncarnation()).isPresent()) {
+    if (Incarnations.findEnded(standby, primary.getState().getPrimary().getIncarnation())
+        .isPresent()) {
       throw Conflict.recoveredSuccessor();
     }
     if (role == Role.STANDBY
-        && (!Replicator.follows(primary, standby)
+        && (!Replicator.isStandbyOf(primary, standby)
             || primary.getState().getPrimary().getIndex() != 0)) {
       throw new Conflict(
           "the other cluster is taking over; finish its promotion before you switch back");
@@ -147,7 +148,7 @@ public final class Promoter {
   }
 
   /// Promotes without the primary. Its writes that were not replayed are lost.
-  public void force(long bumpRevision) throws IOException {
+  public void forcePromotion(long bumpRevision) throws IOException {
     if (local.describe().getState().getRole() == Role.PRIMARY) {
       progress.accept("This cluster is already the primary.");
     } else {
@@ -168,7 +169,7 @@ public final class Promoter {
     } catch (IOException unreachable) {
       progress.accept(
           "WARNING: the other cluster is not fenced and may still accept writes: %s. Keep clients away from it. The replicator fences it when it can be reached."
-              .formatted(Failures.words(unreachable)));
+              .formatted(Failures.describe(unreachable)));
     }
   }
 }

@@ -59,7 +59,7 @@ public final class PromotionRequests {
           });
       update(name, State.SUCCEEDED, force ? String.join(" ", steps) : steps.getLast());
     } catch (IOException | RuntimeException failed) {
-      update(name, State.FAILED, Failures.words(failed));
+      update(name, State.FAILED, Failures.describe(failed));
     }
   }
 

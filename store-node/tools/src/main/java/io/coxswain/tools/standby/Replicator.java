@@ -29,7 +29,7 @@ public final class Replicator {
 
   /// The local cluster's incarnation ID if it has diverged from its primary, or 0. No more entries
   /// are replayed into that incarnation.
-  private long diverged;
+  private long divergedIncarnation;
 
   /// The result of a step.
   public enum Progress {
@@ -78,7 +78,7 @@ public final class Replicator {
   private void fence(Promotion promotion) throws IOException {
     long target = promotion.getPredecessor().getIncarnation();
     StandbyStatus other = sendFence(target);
-    if (Incarnations.ended(other, target).isPresent()) {
+    if (Incarnations.findEnded(other, target).isPresent()) {
       // The entry must name the current incarnation, because that cluster's standbys know no other.
       target = other.getIncarnation();
       other = sendFence(target);
@@ -86,7 +86,8 @@ public final class Replicator {
     // A standby of this cluster may have replaced the predecessor.
     boolean replaced =
         other.getState().getRole() == Role.STANDBY
-            && Incarnations.isOrWas(status, other.getState().getPrimary().getIncarnation());
+            && Incarnations.isCurrentOrEarlier(
+                status, other.getState().getPrimary().getIncarnation());
     if (other.getIncarnation() != target && !replaced) {
       throw Conflict.otherCluster();
     }
@@ -105,14 +106,14 @@ public final class Replicator {
                     .setSuccessor(status.getIncarnation())));
   }
 
-  static boolean follows(StandbyStatus standby, StandbyStatus primary) {
+  static boolean isStandbyOf(StandbyStatus standby, StandbyStatus primary) {
     return standby.getState().getRole() == Role.STANDBY
         && standby.getState().getPrimary().getIncarnation() == primary.getIncarnation();
   }
 
   private Progress attach() throws IOException {
     StandbyStatus successor = remote.describe();
-    if (!follows(status, successor)) {
+    if (!isStandbyOf(status, successor)) {
       throw Conflict.notPrimaryOf(status, successor);
     }
     Promotion promotion = successor.getState().getPromotion();
@@ -131,12 +132,12 @@ public final class Replicator {
   }
 
   private Progress follow() throws IOException {
-    requireSameHistory(status.getIncarnation() != diverged);
+    requireSameHistory(status.getIncarnation() != divergedIncarnation);
     long successor = status.getState().getSuccessor();
     if (successor == status.getIncarnation()) {
       return Progress.CURRENT;
     }
-    if (Incarnations.ended(status, successor).isPresent()) {
+    if (Incarnations.findEnded(status, successor).isPresent()) {
       throw Conflict.recoveredSuccessor();
     }
     if (successor != 0) {
@@ -165,7 +166,7 @@ public final class Replicator {
 
   private void requireSameHistory(boolean same) throws Conflict {
     if (!same) {
-      diverged = status.getIncarnation();
+      divergedIncarnation = status.getIncarnation();
       throw new Conflict(
           "the standby differs from its primary at entry %d, for example because the primary lost writes in a quorum recovery; %s"
               .formatted(position().getIndex(), Conflict.SEED_AGAIN));
@@ -174,7 +175,7 @@ public final class Replicator {
 
   private Progress replayArchive(LogPosition at) throws IOException {
     StandbyStatus primary = remote.describe();
-    if (!follows(status, primary)) {
+    if (!isStandbyOf(status, primary)) {
       throw Conflict.notPrimaryOf(status, primary);
     }
     if (archive.isPresent()

@@ -26,24 +26,24 @@ public final class ReplicatorLoop {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
   /// The start time of the last step that found the local cluster up to date.
-  private volatile long currentNanos = System.nanoTime();
+  private volatile long caughtUpAtNanos = System.nanoTime();
 
   private volatile boolean caughtUp;
 
   public ReplicatorLoop(Replicator replicator) {
     this.replicator = replicator;
-    gauge(
+    registerGauge(
         "lag_seconds",
         "Age of the newest moment for which the standby is known to have all of its primary's"
             + " writes.",
         ReplicatorReport::getLagSeconds);
-    gauge(
+    registerGauge(
         "must_fence",
         "1 if this cluster was promoted by force, and the previous primary is not fenced yet.",
         report -> report.getLocal().getState().getPromotion().getMustFence() ? 1 : 0);
   }
 
-  private void gauge(String name, String help, ToDoubleFunction<ReplicatorReport> value) {
+  private void registerGauge(String name, String help, ToDoubleFunction<ReplicatorReport> value) {
     Gauge.builder("coxswain_standby_" + name, () -> value.applyAsDouble(report()))
         .description(help)
         .register(registry);
@@ -58,7 +58,7 @@ public final class ReplicatorLoop {
     long began = System.nanoTime();
     Replicator.Progress progress = replicator.step();
     if (progress == Replicator.Progress.CURRENT) {
-      currentNanos = began;
+      caughtUpAtNanos = began;
       caughtUp = true;
     }
     if (progress == Replicator.Progress.BEHIND) {
@@ -78,7 +78,7 @@ public final class ReplicatorLoop {
       report.setLocal(status);
     }
     if (!isPrimary(status)) {
-      report.setLagSeconds((System.nanoTime() - currentNanos) / 1e9);
+      report.setLagSeconds((System.nanoTime() - caughtUpAtNanos) / 1e9);
     }
     worker.problem().ifPresent(problem -> report.setProblem(problem.getMessage()));
     return report.build();

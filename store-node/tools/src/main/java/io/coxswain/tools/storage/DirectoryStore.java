@@ -82,14 +82,14 @@ public record DirectoryStore(Path root) implements ObjectStore {
     try {
       Files.copy(root.resolve(key), target, StandardCopyOption.REPLACE_EXISTING);
     } catch (NoSuchFileException missing) {
-      throw new StorageFailure("there is no " + locate(key), missing);
+      throw new StorageFailure("there is no " + locationOf(key), missing);
     } catch (IOException failed) {
       throw failure("read", failed);
     }
   }
 
   @Override
-  public List<String> page(String directory, String after) throws IOException {
+  public List<String> listPage(String directory, String after) throws IOException {
     try (Stream<Path> found = Files.list(root.resolve(directory))) {
       return found
           .map(path -> path.getFileName() + (Files.isDirectory(path) ? "/" : ""))
@@ -113,7 +113,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
   }
 
   @Override
-  public String locate(String key) {
+  public String locationOf(String key) {
     return root.resolve(key).toString();
   }
 

@@ -31,8 +31,8 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /// Opens the AWS SDK's connections. The SDK's own proxy support ignores `HTTPS_PROXY`, and reads `NO_PROXY` as regular expressions.
 final class HttpConnections {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
   static {
     ProxyLogin.allowForTunnels();
@@ -54,7 +54,7 @@ final class HttpConnections {
       throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust(trusted).getTrustManagers(), null);
+      context.init(null, trustManagerFactory(trusted).getTrustManagers(), null);
       return UrlConnectionHttpClient.create(
           new HttpConnections(proxies, context.getSocketFactory())::open);
     } catch (GeneralSecurityException unusable) {
@@ -63,19 +63,20 @@ final class HttpConnections {
   }
 
   /// Returns these CAs together with the JDK's default CAs.
-  static List<X509Certificate> withPublic(List<X509Certificate> own) throws IOException {
+  static List<X509Certificate> withDefaultCas(List<X509Certificate> own) throws IOException {
     try {
       List<X509Certificate> all = new ArrayList<>(own);
       all.addAll(
           List.of(
-              ((X509TrustManager) trust(List.of()).getTrustManagers()[0]).getAcceptedIssuers()));
+              ((X509TrustManager) trustManagerFactory(List.of()).getTrustManagers()[0])
+                  .getAcceptedIssuers()));
       return all;
     } catch (GeneralSecurityException unusable) {
       throw new IOException("Java's public CA certificates cannot be read: " + unusable, unusable);
     }
   }
 
-  private static TrustManagerFactory trust(List<X509Certificate> trusted)
+  private static TrustManagerFactory trustManagerFactory(List<X509Certificate> trusted)
       throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
@@ -95,8 +96,8 @@ final class HttpConnections {
           proxies.isSet()
               ? open(url, proxies.proxyFor(url))
               : (HttpURLConnection) url.toURL().openConnection();
-      connection.setConnectTimeout(Math.toIntExact(CONNECT_MAX.toMillis()));
-      connection.setReadTimeout(Math.toIntExact(SILENCE_MAX.toMillis()));
+      connection.setConnectTimeout(Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
+      connection.setReadTimeout(Math.toIntExact(READ_TIMEOUT.toMillis()));
       if (connection instanceof HttpsURLConnection secure) {
         secure.setSSLSocketFactory(tls);
       }
@@ -113,7 +114,7 @@ final class HttpConnections {
                 .openConnection(
                     proxy
                         .map(ProxyEnvironment::hostOf)
-                        .map(HttpConnections::at)
+                        .map(HttpConnections::toProxy)
                         .orElse(Proxy.NO_PROXY));
     Optional<String> login =
         proxy
@@ -132,7 +133,7 @@ final class HttpConnections {
     return connection;
   }
 
-  private static Proxy at(HostAndPort proxy) {
+  private static Proxy toProxy(HostAndPort proxy) {
     return new Proxy(
         Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort()));
   }

@@ -18,13 +18,13 @@ public interface ObjectStore {
   /// ends the listing.
   ///
   /// @param directory empty for the root, or a path that ends with a slash
-  List<String> page(String directory, String after) throws IOException;
+  List<String> listPage(String directory, String after) throws IOException;
 
   /// Deletes an object. A missing object is not an error.
   void delete(String key) throws IOException;
 
   /// Returns the URL or path of a key, for messages.
-  String locate(String key);
+  String locationOf(String key);
 
   /// Receives each name of a listing, and returns false to stop.
   interface Visitor {
@@ -33,9 +33,9 @@ public interface ObjectStore {
 
   /// Visits the names of all pages. Names of directories end with a slash.
   default void visit(String directory, String after, Visitor visitor) throws IOException {
-    for (List<String> names = page(directory, after);
+    for (List<String> names = listPage(directory, after);
         !names.isEmpty();
-        names = page(directory, names.getLast())) {
+        names = listPage(directory, names.getLast())) {
       for (String name : names) {
         if (!visitor.visit(name)) {
           return;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record ProxyEnvironment(Map<String, String> variables) {
   /// Whether any proxy is configured.
   boolean isSet() {
-    return first("HTTPS_PROXY", "HTTP_PROXY").isPresent();
+    return firstSetVariable("HTTPS_PROXY", "HTTP_PROXY").isPresent();
   }
 
   /// Returns the proxy for a URL, or empty to connect directly.
@@ -24,8 +24,8 @@ record ProxyEnvironment(Map<String, String> variables) {
   /// @throws IllegalArgumentException if the variable that applies holds no usable URL
   Optional<URI> proxyFor(URI url) {
     Optional<String> variable =
-        isTls(url) ? first("HTTPS_PROXY", "HTTP_PROXY") : first("HTTP_PROXY");
-    return NoProxy.exempts(first("NO_PROXY").map(this::value).orElse(""), hostOf(url))
+        isTls(url) ? firstSetVariable("HTTPS_PROXY", "HTTP_PROXY") : firstSetVariable("HTTP_PROXY");
+    return NoProxy.exempts(firstSetVariable("NO_PROXY").map(this::value).orElse(""), hostOf(url))
         ? Optional.empty()
         : variable.map(this::parse);
   }
@@ -45,7 +45,7 @@ record ProxyEnvironment(Map<String, String> variables) {
   }
 
   /// The first of these variables that has a value, in upper or else in lower case.
-  private Optional<String> first(String... names) {
+  private Optional<String> firstSetVariable(String... names) {
     return Stream.of(names)
         .flatMap(name -> Stream.of(name, name.toLowerCase(Locale.ROOT)))
         .filter(name -> !value(name).isEmpty())

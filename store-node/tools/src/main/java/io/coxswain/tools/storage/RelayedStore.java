@@ -23,7 +23,7 @@ import java.util.List;
 public record RelayedStore(
     URI agent, String location, StatusServer.Token token, StorageRelay.Secret secret)
     implements ObjectStore {
-  private static final int SILENCE_MILLIS_MAX = 30_000;
+  private static final int TIMEOUT_MILLIS = 30_000;
 
   @Override
   public void get(String key, Path target) throws IOException {
@@ -33,7 +33,7 @@ public record RelayedStore(
   }
 
   @Override
-  public List<String> page(String directory, String after) throws IOException {
+  public List<String> listPage(String directory, String after) throws IOException {
     ByteArrayOutputStream names = new ByteArrayOutputStream();
     fetch(directory, "?" + URLEncoder.encode(after, UTF_8), names);
     return names.toString(UTF_8).lines().toList();
@@ -46,9 +46,9 @@ public record RelayedStore(
             URI.create(agent + StorageRelay.PATH + path + query)
                 .toURL()
                 .openConnection(Proxy.NO_PROXY);
-    call.setConnectTimeout(SILENCE_MILLIS_MAX);
-    call.setReadTimeout(SILENCE_MILLIS_MAX);
-    call.setRequestProperty("Authorization", "Bearer " + token.now());
+    call.setConnectTimeout(TIMEOUT_MILLIS);
+    call.setReadTimeout(TIMEOUT_MILLIS);
+    call.setRequestProperty("Authorization", "Bearer " + token.current());
     try {
       int status = call.getResponseCode();
       if (status != HttpURLConnection.HTTP_OK) {
@@ -66,7 +66,7 @@ public record RelayedStore(
       throw new StorageFailure(
           "%s cannot be read through the backup agent at %s: %s"
               .formatted(
-                  locate(key),
+                  locationOf(key),
                   agent,
                   String.valueOf(failed.getMessage()).lines().findFirst().orElse("")),
           failed);
@@ -84,11 +84,12 @@ public record RelayedStore(
   }
 
   private StorageFailure readOnly(String key) {
-    return new StorageFailure(locate(key) + " cannot be changed through the backup agent", null);
+    return new StorageFailure(
+        locationOf(key) + " cannot be changed through the backup agent", null);
   }
 
   @Override
-  public String locate(String key) {
+  public String locationOf(String key) {
     return Path.of(location).resolve(key).toString();
   }
 }

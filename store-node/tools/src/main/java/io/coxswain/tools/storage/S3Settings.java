@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentia
 /// @param region if null, `AWS_REGION`, `AWS_DEFAULT_REGION` or else us-east-1 is used
 /// @param credentials a directory with files named like AWS's environment variables, read for every
 ///     request. If null, the SDK's default chain is used, which includes the pod's identity.
-/// @param authority a PEM file with the CAs for the endpoint, or null for the JDK's default CAs
+/// @param caFile a PEM file with the CAs for the endpoint, or null for the JDK's default CAs
 /// @param serverSideEncryption `AES256`, `aws:kms`, or null for the bucket's default
 /// @param environment the environment variables of the process
 public record S3Settings(
@@ -40,20 +40,20 @@ public record S3Settings(
     @Nullable String region,
     boolean pathStyle,
     @Nullable Path credentials,
-    @Nullable Path authority,
+    @Nullable Path caFile,
     @Nullable String serverSideEncryption,
     @Nullable String kmsKeyId,
     Map<String, String> environment) {
   /// The timeout of one request, such as the upload of a part. No other timeout ends a socket write
   /// that the server does not read.
-  private static final Duration ATTEMPT_MAX = Duration.ofMinutes(5);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(5);
 
   S3Client connect() throws IOException {
     ProxyEnvironment proxies = new ProxyEnvironment(environment);
     List<X509Certificate> trusted =
-        authority == null
+        caFile == null
             ? List.of()
-            : Pem.of(authority.toString(), Files.readAllBytes(authority)).certificates();
+            : Pem.of(caFile.toString(), Files.readAllBytes(caFile)).certificates();
     S3ClientBuilder client =
         S3Client.builder()
             .httpClient(HttpConnections.client(proxies, trusted))
@@ -68,14 +68,14 @@ public record S3Settings(
             // The JDK drops the body of a response that rejects `Expect: 100-continue`.
             .serviceConfiguration(
                 s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false))
-            .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_MAX));
+            .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_TIMEOUT));
     if (credentials != null) {
       Path directory = credentials;
-      client.credentialsProvider(() -> read(directory));
+      client.credentialsProvider(() -> readCredentials(directory));
     } else if (usesWebIdentity()) {
       // Also trust the default CAs: STS can be at AWS while the bucket uses a private CA.
       client.credentialsProvider(
-          webIdentity(HttpConnections.client(proxies, HttpConnections.withPublic(trusted))));
+          webIdentity(HttpConnections.client(proxies, HttpConnections.withDefaultCas(trusted))));
     }
     return client.build();
   }
@@ -120,7 +120,7 @@ public record S3Settings(
     return "S3 in region " + effectiveRegion();
   }
 
-  private static AwsCredentials read(Path directory) {
+  private static AwsCredentials readCredentials(Path directory) {
     try {
       String id = Files.readString(directory.resolve("AWS_ACCESS_KEY_ID")).strip();
       String secret = Files.readString(directory.resolve("AWS_SECRET_ACCESS_KEY")).strip();

@@ -40,9 +40,9 @@ public final class S3Store implements ObjectStore {
   private final String bucket;
   private final String prefix;
 
-  /// @param place `BUCKET` or `BUCKET/PREFIX`
-  public S3Store(String place, S3Settings settings) throws IOException {
-    String[] parts = (place + "/").replaceAll("/+", "/").split("/", 2);
+  /// @param location `BUCKET` or `BUCKET/PREFIX`
+  public S3Store(String location, S3Settings settings) throws IOException {
+    String[] parts = (location + "/").replaceAll("/+", "/").split("/", 2);
     this.bucket = parts[0];
     this.prefix = parts[1];
     this.settings = settings;
@@ -66,19 +66,21 @@ public final class S3Store implements ObjectStore {
                   .ssekmsKeyId(settings.kmsKeyId()),
           RequestBody.fromBytes(whole));
     } catch (SdkException | UncheckedIOException failed) {
-      throw failure("written", isCutOff(failed) ? reasonFor(prefix + key).orElse(failed) : failed);
+      throw failure(
+          "written",
+          isClosedDuringUpload(failed) ? probeUploadError(prefix + key).orElse(failed) : failed);
     }
   }
 
   /// Whether the server closed the connection while the body was being sent. The JDK has no type for that.
-  private static boolean isCutOff(Exception failure) {
+  private static boolean isClosedDuringUpload(Exception failure) {
     return String.valueOf(failure.getMessage()).contains("Error writing");
   }
 
   /// Finds out why an upload was cut off. A server that rejects a large request without reading it
   /// closes the connection, and its response is lost. Starting a multipart upload needs the same
   /// permissions and has no body, so its error does arrive.
-  private Optional<RuntimeException> reasonFor(String key) {
+  private Optional<RuntimeException> probeUploadError(String key) {
     try {
       abort(key, beginUpload(key));
       return Optional.empty();
@@ -152,14 +154,14 @@ public final class S3Store implements ObjectStore {
     try (InputStream in = client.getObject(get -> get.bucket(bucket).key(prefix + key))) {
       Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
     } catch (NoSuchKeyException missing) {
-      throw new StorageFailure("there is no " + locate(key), missing);
+      throw new StorageFailure("there is no " + locationOf(key), missing);
     } catch (SdkException | IOException | UncheckedIOException failed) {
       throw failure("read", failed);
     }
   }
 
   @Override
-  public List<String> page(String directory, String after) throws IOException {
+  public List<String> listPage(String directory, String after) throws IOException {
     String below = prefix + directory;
     try {
       // A server may return empty pages, and may repeat the directory given as `startAfter`.
@@ -197,7 +199,7 @@ public final class S3Store implements ObjectStore {
   }
 
   @Override
-  public String locate(String key) {
+  public String locationOf(String key) {
     return "s3://%s/%s%s".formatted(bucket, prefix, key);
   }
 
@@ -222,12 +224,12 @@ public final class S3Store implements ObjectStore {
           case SdkException tls when tls.getCause() instanceof SSLHandshakeException handshake ->
               "the TLS handshake failed: %s; for a private CA, set s3.caSecretName or --s3-cacert"
                   .formatted(handshake.getMessage());
-          case Exception cut when isCutOff(cut) ->
+          case Exception cut when isClosedDuringUpload(cut) ->
               "the connection was closed during an upload; check the bucket's quota, and the"
                   + " request size limit of any proxy";
           case SdkException other -> other.rawMessage();
           default -> cause.toString();
         };
-    return new StorageFailure("%s cannot be %s: %s".formatted(locate(""), verb, reason), cause);
+    return new StorageFailure("%s cannot be %s: %s".formatted(locationOf(""), verb, reason), cause);
   }
 }

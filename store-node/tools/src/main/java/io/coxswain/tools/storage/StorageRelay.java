@@ -67,7 +67,7 @@ public record StorageRelay(DirectoryStore store, Secret secret) implements HttpH
 
   private InputStream page(String directory, HttpExchange exchange) throws IOException {
     String after = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
-    List<String> names = store.page(directory, URLDecoder.decode(after, UTF_8));
+    List<String> names = store.listPage(directory, URLDecoder.decode(after, UTF_8));
     return new ByteArrayInputStream(String.join("\n", names).getBytes(UTF_8));
   }
 }

@@ -42,7 +42,7 @@ class AgentTest {
 
   AgentTest(@TempDir Path directory) throws IOException {
     storage = directory.resolve("storage");
-    scratch = Scratch.in(directory);
+    scratch = Scratch.createIn(directory);
     agent = start(false);
   }
 
@@ -57,7 +57,7 @@ class AgentTest {
   private Agent start(boolean paused) throws IOException {
     return new Agent(
         new Agent.Parts(
-            cluster, archives(), "c0", CountingCluster.REPLICAS, scratch.child(), () -> now),
+            cluster, archives(), "c0", CountingCluster.REPLICAS, scratch.createChild(), () -> now),
         new Policy("", new Schedule("@hourly"), retention, true, paused));
   }
 
@@ -106,7 +106,7 @@ class AgentTest {
     assertThat(recover(now.minusSeconds(7200)).revision()).isEqualTo(cluster.index - 36);
     assertThatThrownBy(() -> recover(now.minusSeconds(3 * 3600)))
         .hasMessageContaining("the oldest is 20260101T040000");
-    assertThat(retention.kept(archive().backups(), now.plus(Duration.ofDays(999))))
+    assertThat(retention.backupsToKeep(archive().backups(), now.plus(Duration.ofDays(999))))
         .containsExactly(archive().backups().getLast());
   }
 
@@ -199,7 +199,7 @@ class AgentTest {
     cluster.released = cluster.index;
     assertThat(cluster.snapshots).isEqualTo(2);
     assertThat(agent.report().getProblems(0).getKind()).isEqualTo(Problem.Kind.STORAGE);
-    assertThat(agent.report().getRestorableUntil()).isEqualTo(Times.stamp(stored));
+    assertThat(agent.report().getRestorableUntil()).isEqualTo(Times.toTimestamp(stored));
 
     for (Path path : blocked) {
       Files.delete(path);

@@ -20,8 +20,8 @@ public final class ArchiveHistories implements LongConsumer {
   @Override
   public void accept(long seed) {
     Random random = new Random(seed);
-    try (Scratch scratch = Scratch.in(Path.of(System.getProperty("java.io.tmpdir")))) {
-      SteppedAgent backup = new SteppedAgent(scratch.child());
+    try (Scratch scratch = Scratch.createIn(Path.of(System.getProperty("java.io.tmpdir")))) {
+      SteppedAgent backup = new SteppedAgent(scratch.createChild());
       backup.codec = random.nextBoolean() ? Codec.PLAIN : Codec.withKey(new byte[32]);
       backup.cluster.incarnation = random.nextInt(2);
       backup.cluster.index += random.nextInt(150);
@@ -64,7 +64,7 @@ public final class ArchiveHistories implements LongConsumer {
   }
 
   private static void swapSegment(SteppedAgent backup, Random random) throws IOException {
-    SteppedAgent twin = new SteppedAgent(backup.scratch.child());
+    SteppedAgent twin = new SteppedAgent(backup.scratch.createChild());
     twin.codec = backup.codec;
     twin.cluster.index = backup.cluster.index;
     twin.cluster.incarnation = random.nextInt(3);

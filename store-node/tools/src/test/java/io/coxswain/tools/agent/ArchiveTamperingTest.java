@@ -39,7 +39,7 @@ class ArchiveTamperingTest {
 
   ArchiveTamperingTest(@TempDir Path directory) throws IOException {
     storage = directory.resolve("storage");
-    scratch = Scratch.in(directory);
+    scratch = Scratch.createIn(directory);
   }
 
   @Test
@@ -166,7 +166,7 @@ class ArchiveTamperingTest {
                 archives(),
                 clusterId,
                 CountingCluster.REPLICAS,
-                scratch.child(),
+                scratch.createChild(),
                 () -> now),
             new Policy(
                 "", new Schedule("@hourly"), new Retention(3, Optional.empty()), true, false));

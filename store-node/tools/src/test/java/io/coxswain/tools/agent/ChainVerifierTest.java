@@ -26,12 +26,12 @@ class ChainVerifierTest {
   private final SteppedAgent backup;
 
   ChainVerifierTest(@TempDir Path directory) throws IOException {
-    backup = new SteppedAgent(Scratch.in(directory));
+    backup = new SteppedAgent(Scratch.createIn(directory));
     backup.rounds(3);
   }
 
   private Instant verifiedAt() {
-    return Times.instant(backup.report().getChainVerifiedAt());
+    return Times.toInstant(backup.report().getChainVerifiedAt());
   }
 
   @Test

@@ -28,7 +28,7 @@ class HistoriesTest {
   private final CountingCluster cluster;
 
   HistoriesTest(@TempDir Path directory) throws IOException {
-    backup = new SteppedAgent(Scratch.in(directory));
+    backup = new SteppedAgent(Scratch.createIn(directory));
     cluster = backup.cluster;
   }
 

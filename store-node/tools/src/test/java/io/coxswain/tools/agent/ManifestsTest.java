@@ -25,7 +25,7 @@ class ManifestsTest {
   private final SteppedAgent backup;
 
   ManifestsTest(@TempDir Path directory) throws IOException {
-    backup = new SteppedAgent(Scratch.in(directory));
+    backup = new SteppedAgent(Scratch.createIn(directory));
     backup.rounds(3);
   }
 

@@ -45,7 +45,7 @@ final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public List<String> page(String directory, String after) {
+  public List<String> listPage(String directory, String after) {
     return below(directory).keySet().stream()
         .map(key -> key.substring(directory.length()).replaceFirst("/.*", "/"))
         .distinct()
@@ -59,7 +59,7 @@ final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public String locate(String key) {
+  public String locationOf(String key) {
     return key;
   }
 }

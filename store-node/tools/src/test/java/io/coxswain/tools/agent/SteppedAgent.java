@@ -49,7 +49,7 @@ final class SteppedAgent {
   private Agent newAgent() throws IOException {
     return new Agent(
         new Agent.Parts(
-            cluster, archives(), "c0", CountingCluster.REPLICAS, scratch.child(), () -> now),
+            cluster, archives(), "c0", CountingCluster.REPLICAS, scratch.createChild(), () -> now),
         new Policy(
             "", new Schedule(schedule), new Retention(2, Optional.empty()), pointInTime, false));
   }

@@ -40,7 +40,7 @@ class ReplayTest {
         new Archives(
                 new DirectoryStore(directory.resolve("backups")),
                 Codec.PLAIN,
-                Scratch.in(directory))
+                Scratch.createIn(directory))
             .get("c0", 1);
     Path batches = directory.resolve("batches");
     try (OutputStream out = Files.newOutputStream(batches)) {

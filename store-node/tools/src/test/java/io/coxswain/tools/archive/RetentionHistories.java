@@ -40,7 +40,7 @@ public final class RetentionHistories implements LongConsumer {
         scheduled.add(taken);
       }
       stored.add(taken);
-      stored.retainAll(retention.kept(stored, Instant.ofEpochSecond(seconds)));
+      stored.retainAll(retention.backupsToKeep(stored, Instant.ofEpochSecond(seconds)));
 
       require(stored.contains(taken), "the newest snapshot was deleted");
       require(

@@ -106,7 +106,9 @@ final class ArchivedMember implements AutoCloseable {
     source =
         new GrpcSource(
             new Endpoints(
-                List.of(URI.create(member.clientUrl())), ClientCredentials.in(directory), null),
+                List.of(URI.create(member.clientUrl())),
+                ClientCredentials.fromDirectory(directory),
+                null),
             0);
   }
 
@@ -116,7 +118,7 @@ final class ArchivedMember implements AutoCloseable {
     delete("a", "z");
     compact();
     storage = Files.createTempDirectory(directory, "storage");
-    Scratch scratch = Scratch.in(directory);
+    Scratch scratch = Scratch.createIn(directory);
     Archives archives =
         new Archives(
             new DirectoryStore(storage),
@@ -189,8 +191,8 @@ final class ArchivedMember implements AutoCloseable {
     options.storage.storage = storage.toString();
     options.storage.key = directory.resolve("key");
     options.time = time;
-    try (Scratch scratch = Scratch.in(directory)) {
-      return options.fetch(scratch, scratch.file("snapshot"), new Progress()).words();
+    try (Scratch scratch = Scratch.createIn(directory)) {
+      return options.fetch(scratch, scratch.file("snapshot"), new Progress()).description();
     }
   }
 

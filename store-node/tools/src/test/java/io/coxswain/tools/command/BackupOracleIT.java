@@ -95,7 +95,7 @@ class BackupOracleIT {
 
   private static Instant awaitStored(HelperProcess<AgentReport> agent) throws Exception {
     Instant now = Instant.now();
-    agent.await(report -> Times.instant(report.getRestorableUntil()).isAfter(now));
+    agent.await(report -> Times.toInstant(report.getRestorableUntil()).isAfter(now));
     return Instant.now();
   }
 

@@ -78,7 +78,7 @@ class CommandsTest {
     options.storage.storage = storage.toString();
     options.clusterId = clusterId;
     options.backup = backup;
-    try (Scratch scratch = Scratch.in(storage)) {
+    try (Scratch scratch = Scratch.createIn(storage)) {
       return String.valueOf(
           catchIOException(() -> options.fetch(scratch, scratch.file("out"), new Progress()))
               .getMessage());
@@ -90,7 +90,7 @@ class CommandsTest {
     Path storage = Files.createDirectory(directory.resolve("storage"));
     Path outside = Files.writeString(directory.resolve("storage.db"), "outside");
     Files.writeString(storage.resolve("etcd.db"), "inside");
-    try (Scratch scratch = Scratch.in(directory)) {
+    try (Scratch scratch = Scratch.createIn(directory)) {
       RecoveryOptions options = new RecoveryOptions();
       options.storage.storage = storage.toString();
       for (String file : List.of("../storage.db", "a/../../storage.db", outside.toString())) {

@@ -42,7 +42,7 @@ class FeatureLevelIT {
       member.stop();
       commands.run(List.of("feature-level", endpoints)).failsWith(member.clientUrl());
 
-      String written = format.text();
+      String written = format.readText();
       assertThat(written).isEqualTo(Integer.toString(FeatureLevel.HIGHEST.format()));
       format.replace(Integer.toString(FeatureLevel.HIGHEST.format() + 1));
       Map<Path, String> before = CommandRunner.contents(member.data());

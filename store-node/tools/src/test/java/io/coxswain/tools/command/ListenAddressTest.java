@@ -25,7 +25,7 @@ class ListenAddressTest {
 
   @Test
   void theDefaultIsAllAddresses() {
-    assertThat(new ListenAddress().at(2382).getAddress().isAnyLocalAddress()).isTrue();
+    assertThat(new ListenAddress().withPort(2382).getAddress().isAnyLocalAddress()).isTrue();
   }
 
   /// A server on all addresses could not share its port with another socket.
@@ -34,7 +34,7 @@ class ListenAddressTest {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       InetSocketAddress address =
           CommandLine.populateCommand(new ListenAddress(), "--listen-address=127.0.0.2")
-              .at(other.getLocalPort());
+              .withPort(other.getLocalPort());
       try (StatusServer _ = new StatusServer(address, AgentReport::getDefaultInstance);
           Socket client = new Socket(address.getAddress(), address.getPort())) {
         assertThat(client.isConnected()).isTrue();

@@ -31,7 +31,7 @@ class SpaceCheckTest {
     for (Action action : actions) {
       check.add(new Difference(action, key, key, 0));
     }
-    IOException failure = catchIOException(check::require);
+    IOException failure = catchIOException(check::requireEnoughSpace);
     return failure == null ? "" : String.valueOf(failure.getMessage());
   }
 

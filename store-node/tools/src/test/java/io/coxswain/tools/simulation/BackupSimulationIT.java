@@ -24,7 +24,7 @@ class BackupSimulationIT {
     Map<String, Integer> seen = new TreeMap<>();
     long[] seeds = Seeds.asked(Seeds.EXHAUSTIVE ? THOROUGH_SEEDS : 2).toArray();
     for (long seed : seeds) {
-      try (Scratch scratch = Scratch.in(directory)) {
+      try (Scratch scratch = Scratch.createIn(directory)) {
         RealEtcd.requireServed(new BackupWorld(seed, scratch, seen).run());
       } catch (IOException | RuntimeException | AssertionError failed) {
         throw new AssertionError("-Dcoxswain.seed=" + seed + ": " + failed, failed);

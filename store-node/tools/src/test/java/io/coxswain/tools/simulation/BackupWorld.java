@@ -116,7 +116,7 @@ final class BackupWorld {
             archives(),
             "c0",
             (file, _) -> load(file),
-            scratch.child(),
+            scratch.createChild(),
             this::now),
         new Policy("", new Schedule("* * * * *"), new Retention(2, Optional.empty()), true, false));
   }
@@ -191,7 +191,7 @@ final class BackupWorld {
     }
     long promised =
         moments.stream()
-            .filter(one -> one.time().isBefore(Times.instant(report.getRestorableUntil())))
+            .filter(one -> one.time().isBefore(Times.toInstant(report.getRestorableUntil())))
             .mapToLong(one -> one.keys().revision())
             .max()
             .orElse(0);
@@ -249,7 +249,7 @@ final class BackupWorld {
     store.chance = 0;
     Instant calm = now();
     for (int round = 0;
-        Times.instant(agent.report().getRestorableUntil()).isBefore(calm);
+        Times.toInstant(agent.report().getRestorableUntil()).isBefore(calm);
         round++) {
       assertThat(round).as(agent.report().toString()).isLessThan(ROUNDS);
       work();

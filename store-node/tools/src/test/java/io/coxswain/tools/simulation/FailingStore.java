@@ -42,7 +42,7 @@ final class FailingStore implements ObjectStore {
   }
 
   @Override
-  public List<String> page(String directory, String after) throws IOException {
+  public List<String> listPage(String directory, String after) throws IOException {
     mayFail();
     return objects.keySet().stream()
         .filter(key -> key.startsWith(directory))
@@ -62,7 +62,7 @@ final class FailingStore implements ObjectStore {
   }
 
   @Override
-  public String locate(String key) {
+  public String locationOf(String key) {
     return key;
   }
 }

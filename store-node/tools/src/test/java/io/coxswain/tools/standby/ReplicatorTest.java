@@ -68,7 +68,7 @@ class ReplicatorTest {
     assertThatThrownBy(promoter::switchOver)
         .hasMessageContainingAll("Nothing was changed", "--force");
 
-    promoter.force(1000);
+    promoter.forcePromotion(1000);
 
     assertThat(printed.getLast()).startsWith("WARNING: the other cluster is not fenced");
     assertThat(west.state.put("a", "west")).isTrue();
@@ -93,7 +93,7 @@ class ReplicatorTest {
         .hasMessageContaining("the switchover is incomplete");
 
     west.disturbance = DOWN;
-    new Promoter(east, west, printed::add).force(1000);
+    new Promoter(east, west, printed::add).forcePromotion(1000);
 
     assertThat(east.state.content()).contains("a=1");
     west.disturbance = () -> {};
@@ -125,7 +125,7 @@ class ReplicatorTest {
     assertThatThrownBy(replicator(west, stranger)::step).hasMessageContaining("--remote-endpoints");
     assertThatThrownBy(new Promoter(west, stranger, printed::add)::switchOver)
         .hasMessageContaining("--remote-endpoints");
-    new Promoter(west, stranger, printed::add).force(1000);
+    new Promoter(west, stranger, printed::add).forcePromotion(1000);
 
     assertThat(printed.getLast()).contains("is not fenced", "--remote-endpoints");
     assertThat(stranger.state.put("a", "2")).isTrue();
@@ -149,7 +149,9 @@ class ReplicatorTest {
   void releasedEntriesAreReadFromTheBackups() throws IOException {
     Archives archives =
         new Archives(
-            new DirectoryStore(directory.resolve("backups")), Codec.PLAIN, Scratch.in(directory));
+            new DirectoryStore(directory.resolve("backups")),
+            Codec.PLAIN,
+            Scratch.createIn(directory));
     Archive archive = archives.get("c0", 1);
     archive.putSnapshot(
         Archive.idAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
@@ -191,7 +193,7 @@ class ReplicatorTest {
         .hasMessageContaining("quorum recovery");
     assertThat(west.state.content()).isEqualTo(before);
 
-    new Promoter(west, east, printed::add).force(1000);
+    new Promoter(west, east, printed::add).forcePromotion(1000);
     assertThat(west.state.content()).contains("a=before");
     assertThat(east.state.put("a", "fenced")).isFalse();
   }
@@ -205,7 +207,7 @@ class ReplicatorTest {
     UnreliableCluster north = cluster(7);
     north.state.follow(east.state);
 
-    new Promoter(west, east, printed::add).force(1000);
+    new Promoter(west, east, printed::add).forcePromotion(1000);
 
     assertThat(west.describe().getState().getPromotion().getMustFence()).isFalse();
     assertThat(east.state.put("a", "rejected")).isFalse();
@@ -242,7 +244,7 @@ class ReplicatorTest {
     assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
         .hasMessageContaining(remedy);
 
-    new Promoter(east, west, printed::add).force(1000);
+    new Promoter(east, west, printed::add).forcePromotion(1000);
     assertThat(east.state.content()).contains("a=1");
     assertThat(west.describe().getState().getRole()).isEqualTo(StandbyState.Role.FENCED);
   }

@@ -30,7 +30,7 @@ public final class SwitchoverWorld implements LongConsumer {
     random = new Random(seed);
     primary = 0;
     disturbing = false;
-    try (Scratch scratch = Scratch.in(Path.of(System.getProperty("java.io.tmpdir")));
+    try (Scratch scratch = Scratch.createIn(Path.of(System.getProperty("java.io.tmpdir")));
         LoggedState east =
             new LoggedState(Files.createDirectory(scratch.directory().resolve("east")), 0xea);
         LoggedState west =

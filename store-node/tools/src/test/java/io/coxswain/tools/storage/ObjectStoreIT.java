@@ -163,7 +163,7 @@ class ObjectStoreIT {
     }
     assertThat(store.list("")).containsExactly("a/", "b/");
     assertThat(store.list("b/")).isEqualTo(twoPages);
-    assertThat(store.page("b/", "2007")).containsExactly("2008", "2009");
+    assertThat(store.listPage("b/", "2007")).containsExactly("2008", "2009");
 
     store.delete("a/large");
     store.delete("a/large");

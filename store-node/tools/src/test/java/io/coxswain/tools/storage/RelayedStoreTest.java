@@ -37,7 +37,7 @@ class RelayedStoreTest {
         new StatusServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
             AgentReport::getDefaultInstance);
-    server.serve(
+    server.serveAuthenticated(
         StorageRelay.PATH, () -> "token", new StorageRelay(store, () -> "secret".getBytes(UTF_8)));
   }
 
@@ -56,7 +56,7 @@ class RelayedStoreTest {
     RelayedStore relayed = relayed("token", "secret");
     assertThat(relayed.list("")).containsExactly("c1/");
     assertThat(relayed.list("c1/snapshots/")).containsExactly("a+b=1:2.gz", "c.gz");
-    assertThat(relayed.page("c1/snapshots/", "a+b=1:2.gz")).containsExactly("c.gz");
+    assertThat(relayed.listPage("c1/snapshots/", "a+b=1:2.gz")).containsExactly("c.gz");
     assertThat(relayed.list("c2/")).isEmpty();
     relayed.get("c1/snapshots/a+b=1:2.gz", directory.resolve("copy"));
     assertThat(directory.resolve("copy")).hasBinaryContent(content);

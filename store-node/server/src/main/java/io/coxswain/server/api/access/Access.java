@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 public final class Access {
   /// Maximum retries of a write that was rejected because users or roles changed while it was in
   /// flight.
-  private static final int AGAIN_MAX = 10;
+  private static final int RETRIES_MAX = 10;
 
   private final Supplier<AuthReads> auth;
   private final Authentication authentication;
@@ -41,7 +41,7 @@ public final class Access {
     this.reads = backend.reads();
   }
 
-  public boolean isOpen() {
+  public boolean isAuthDisabled() {
     return !auth.get().isEnabled();
   }
 
@@ -51,20 +51,20 @@ public final class Access {
   public Caller callerOf(CallerIdentity identity) {
     AuthReads now = auth.get();
     if (!now.isEnabled()) {
-      return Caller.NOBODY;
+      return Caller.ANONYMOUS;
     }
     if (identity.token() != null) {
       return authentication.tokens().callerOf(identity.token(), now);
     }
     return identity.commonName() == null
-        ? Caller.NOBODY
+        ? Caller.ANONYMOUS
         : new Caller(identity.commonName(), now.revision());
   }
 
   /// The user, or empty if authentication is disabled or the credentials are missing or invalid.
   public Optional<String> userOf(CallerIdentity identity) {
     try {
-      return Optional.of(callerOf(identity)).filter(Caller::isKnown).map(Caller::user);
+      return Optional.of(callerOf(identity)).filter(Caller::isAuthenticated).map(Caller::user);
     } catch (RequestFailed invalidToken) {
       return Optional.empty();
     }
@@ -72,13 +72,13 @@ public final class Access {
 
   /// @throws RequestFailed if the caller is not authorized for the request
   public void require(CallerIdentity identity, MessageLite request) {
-    judge(identity, (rules, caller) -> rules.require(caller, request));
+    authorize(identity, (rules, caller) -> rules.authorize(caller, request));
   }
 
   /// @throws RequestFailed if the caller fails the check
-  void judge(CallerIdentity identity, Judgement judgement) {
-    if (!isOpen()) {
-      judgement.judge(
+  void authorize(CallerIdentity identity, Judgement check) {
+    if (!isAuthDisabled()) {
+      check.authorize(
           new AccessRules(auth.get(), leases::sortedKeys, ReadCost.TXN_NANOS), callerOf(identity));
     }
   }
@@ -86,25 +86,25 @@ public final class Access {
   /// An authorization check, which throws [RequestFailed] to deny access.
   @FunctionalInterface
   public interface Judgement {
-    void judge(AccessRules rules, Caller caller);
+    void authorize(AccessRules rules, Caller caller);
   }
 
   /// Runs `next` if the caller is authorized for the request.
   public <T> CompletableFuture<T> ifAllowed(
       CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> next) {
-    return ifAllowed(identity, (rules, caller) -> rules.require(caller, request), next);
+    return ifAllowed(identity, (rules, caller) -> rules.authorize(caller, request), next);
   }
 
   /// Runs `next` if the check passes. A failed check is repeated once after a ReadIndex round.
   public <T> CompletableFuture<T> ifAllowed(
-      CallerIdentity identity, Judgement judgement, Supplier<CompletableFuture<T>> next) {
+      CallerIdentity identity, Judgement check, Supplier<CompletableFuture<T>> next) {
     try {
-      judge(identity, judgement);
+      authorize(identity, check);
     } catch (RequestFailed perhapsOutdated) {
       return RequestFailed.attempt(reads::linearizable)
           .thenComposeAsync(
               _ -> {
-                judge(identity, judgement);
+                authorize(identity, check);
                 return next.get();
               },
               loops.current());
@@ -114,49 +114,50 @@ public final class Access {
 
   /// Authorizes the caller before and after the read, so that the response holds no data written
   /// after a permission was revoked.
-  public <T> CompletableFuture<T> reading(
+  public <T> CompletableFuture<T> readAuthorized(
       CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> read) {
-    if (isOpen()) {
+    if (isAuthDisabled()) {
       return read.get();
     }
     return RequestFailed.attempt(() -> {
       require(identity, request);
       return read.get()
-          .thenApply(answer -> {
+          .thenApply(response -> {
             require(identity, request);
-            return answer;
+            return response;
           });
     });
   }
 
   /// Proposes as the caller. Retries if the proposal was rejected only because users or roles
   /// changed after the caller was authenticated.
-  public CompletableFuture<Applied> proposing(
+  public CompletableFuture<Applied> proposeAs(
       CallerIdentity identity, Function<Caller, CompletableFuture<Applied>> proposal) {
-    return proposing(identity, proposal, AGAIN_MAX);
+    return proposeAs(identity, proposal, RETRIES_MAX);
   }
 
-  private CompletableFuture<Applied> proposing(
+  private CompletableFuture<Applied> proposeAs(
       CallerIdentity identity,
       Function<Caller, CompletableFuture<Applied>> proposal,
-      int againMax) {
+      int retriesLeft) {
     Caller caller = callerOf(identity);
     CompletableFuture<Applied> applied = proposal.apply(caller);
     if (identity.equals(CallerIdentity.NONE)) {
       return applied;
     }
     return applied.exceptionallyCompose(failure -> {
-      boolean again = againMax > 0 && isOutdated(failure) && !callerOf(identity).equals(caller);
-      return again
-          ? proposing(identity, proposal, againMax - 1)
+      boolean retry =
+          retriesLeft > 0 && isStaleAuthFailure(failure) && !callerOf(identity).equals(caller);
+      return retry
+          ? proposeAs(identity, proposal, retriesLeft - 1)
           : CompletableFuture.failedFuture(failure);
     });
   }
 
   /// Whether the request was rejected because of stale caller information. Such a request has had
   /// no effect.
-  private static boolean isOutdated(Throwable failure) {
-    return Causes.of(failure) instanceof RequestFailed refused
+  private static boolean isStaleAuthFailure(Throwable failure) {
+    return Causes.unwrap(failure) instanceof RequestFailed refused
         && (refused.error() == WireError.AUTH_OLD_REVISION
             || refused.error() == WireError.USER_EMPTY);
   }

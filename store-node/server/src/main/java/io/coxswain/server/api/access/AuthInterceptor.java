@@ -29,21 +29,22 @@ public final class AuthInterceptor implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    MethodAccess who = MethodAccess.of(call.getMethodDescriptor());
-    if (who == MethodAccess.ANYBODY) {
+    MethodAccess required = MethodAccess.of(call.getMethodDescriptor());
+    if (required == MethodAccess.ANYBODY) {
       return next.startCall(call, headers);
     }
     CallerIdentity identity = CallerIdentity.of(headers, call.getAttributes(), byCertificate);
     try {
-      admit(identity, who);
+      admit(identity, required);
     } catch (RequestFailed perhapsOutdated) {
       return HeldCall.until(
           RequestFailed.attempt(reads::linearizable),
           loops,
           call,
           () -> {
-            if (who != MethodAccess.BY_REQUEST) { // Those methods report auth errors themselves.
-              admit(identity, who);
+            if (required
+                != MethodAccess.BY_REQUEST) { // Those methods report auth errors themselves.
+              admit(identity, required);
             }
             return identity.start(call, headers, next);
           });
@@ -51,14 +52,14 @@ public final class AuthInterceptor implements ServerInterceptor {
     return identity.start(call, headers, next);
   }
 
-  private void admit(CallerIdentity identity, MethodAccess who) {
-    access.judge(identity, (rules, caller) -> require(who, rules, caller));
+  private void admit(CallerIdentity identity, MethodAccess required) {
+    access.authorize(identity, (rules, caller) -> require(required, rules, caller));
   }
 
-  private static void require(MethodAccess who, AccessRules rules, Caller caller) {
-    switch (who) {
+  private static void require(MethodAccess required, AccessRules rules, Caller caller) {
+    switch (required) {
       case ANYBODY, BY_REQUEST -> {}
-      case SOMEBODY -> rules.requireSomebody(caller);
+      case SOMEBODY -> rules.requireAuthenticated(caller);
       case ROOT -> rules.requireRoot(caller);
     }
   }

@@ -94,7 +94,7 @@ public final class CallGate implements ServerInterceptor {
     // Accept streams without a leader, because elections are short and a Go client never reopens a
     // rejected watch. The stream is closed later if no leader is elected.
     if (!leaderRequired.hasLeader() && unary) {
-      return refuse(call, leaderRequired.refusal());
+      return refuse(call, leaderRequired.noLeaderStatus());
     }
     return unary ? next.startCall(call, headers) : leaderRequired.start(call, headers, next);
   }

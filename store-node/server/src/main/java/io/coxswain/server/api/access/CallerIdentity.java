@@ -33,7 +33,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
   private static final Context.Key<CallerIdentity> CURRENT = Context.keyWithDefault("caller", NONE);
 
   /// The identity for the in-process call that this thread is starting.
-  private static final ThreadLocal<@Nullable CallerIdentity> PASSED_ON = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable CallerIdentity> PROPAGATED = new ThreadLocal<>();
 
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -42,7 +42,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
   private static final String BEARER = "Bearer ";
 
   /// The key under which the TLS session caches the common name, so that it is parsed only once.
-  private static final String NAME_OF_SESSION = "coxswain.common-name";
+  private static final String COMMON_NAME_KEY = "coxswain.common-name";
 
   /// Returns the identity of the call that this thread is serving.
   public static CallerIdentity current() {
@@ -51,7 +51,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
 
   /// Returns a channel that calls the member's own services with this identity. `services` must
   /// start its calls on the calling thread.
-  public Channel on(Channel services) {
+  public Channel attachTo(Channel services) {
     return ClientInterceptors.intercept(
         services,
         new ClientInterceptor() {
@@ -61,11 +61,11 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
             return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
               @Override
               public void start(Listener<R> listener, Metadata headers) {
-                PASSED_ON.set(CallerIdentity.this);
+                PROPAGATED.set(CallerIdentity.this);
                 try {
                   super.start(listener, headers);
                 } finally {
-                  PASSED_ON.remove();
+                  PROPAGATED.remove();
                 }
               }
             };
@@ -83,9 +83,9 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
 
   /// @param byCertificate whether client certificates authenticate users
   static CallerIdentity of(Metadata headers, Attributes connection, boolean byCertificate) {
-    CallerIdentity passedOn = PASSED_ON.get();
-    if (passedOn != null) {
-      return passedOn;
+    CallerIdentity propagated = PROPAGATED.get();
+    if (propagated != null) {
+      return propagated;
     }
     return of(headers, byCertificate ? connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) : null);
   }
@@ -107,7 +107,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
           token.startsWith(BEARER) ? token.substring(BEARER.length()) : token, null);
     }
 
-    return session == null ? NONE : new CallerIdentity(null, nameOf(session));
+    return session == null ? NONE : new CallerIdentity(null, commonNameOf(session));
   }
 
   private static @Nullable String first(Metadata headers, Metadata.Key<String> key) {
@@ -120,13 +120,13 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
 
   /// Returns null without a client certificate. As in etcd, a certificate without a common name
   /// still counts as credentials, with an empty name.
-  private static @Nullable String nameOf(SSLSession session) {
-    if (session.getValue(NAME_OF_SESSION) instanceof String known) {
+  private static @Nullable String commonNameOf(SSLSession session) {
+    if (session.getValue(COMMON_NAME_KEY) instanceof String known) {
       return known;
     }
     try {
       Optional<String> name = CommonName.of((X509Certificate) session.getPeerCertificates()[0]);
-      session.putValue(NAME_OF_SESSION, name.orElse(""));
+      session.putValue(COMMON_NAME_KEY, name.orElse(""));
       return name.orElse("");
     } catch (SSLPeerUnverifiedException none) {
       return null;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Buffers a call's listener events until its handler has started. It needs a lock because
 /// cancellation may arrive on any thread.
 final class HeldCall<Q> extends ServerCall.Listener<Q> {
-  private final List<Consumer<ServerCall.Listener<Q>>> missed = new ArrayList<>();
+  private final List<Consumer<ServerCall.Listener<Q>>> buffered = new ArrayList<>();
   private ServerCall.@Nullable Listener<Q> handler;
 
   /// Starts the call on the client's event loop when `ready` completes, or closes it if `ready`
@@ -60,16 +60,16 @@ final class HeldCall<Q> extends ServerCall.Listener<Q> {
   private synchronized void begin(Supplier<ServerCall.Listener<Q>> start) {
     ServerCall.Listener<Q> started = start.get();
     // An in-process call can add events while its handler starts.
-    for (int i = 0; i < missed.size(); i++) {
-      missed.get(i).accept(started);
+    for (int i = 0; i < buffered.size(); i++) {
+      buffered.get(i).accept(started);
     }
-    missed.clear();
+    buffered.clear();
     handler = started;
   }
 
-  private synchronized void tell(Consumer<ServerCall.Listener<Q>> event) {
+  private synchronized void deliver(Consumer<ServerCall.Listener<Q>> event) {
     if (handler == null) {
-      missed.add(event);
+      buffered.add(event);
     } else {
       event.accept(handler);
     }
@@ -77,26 +77,26 @@ final class HeldCall<Q> extends ServerCall.Listener<Q> {
 
   @Override
   public void onMessage(Q message) {
-    tell(listener -> listener.onMessage(message));
+    deliver(listener -> listener.onMessage(message));
   }
 
   @Override
   public void onHalfClose() {
-    tell(ServerCall.Listener::onHalfClose);
+    deliver(ServerCall.Listener::onHalfClose);
   }
 
   @Override
   public void onCancel() {
-    tell(ServerCall.Listener::onCancel);
+    deliver(ServerCall.Listener::onCancel);
   }
 
   @Override
   public void onComplete() {
-    tell(ServerCall.Listener::onComplete);
+    deliver(ServerCall.Listener::onComplete);
   }
 
   @Override
   public void onReady() {
-    tell(ServerCall.Listener::onReady);
+    deliver(ServerCall.Listener::onReady);
   }
 }

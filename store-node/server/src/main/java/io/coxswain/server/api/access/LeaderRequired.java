@@ -40,7 +40,7 @@ public final class LeaderRequired {
   /// Returns the status for a call that requires a leader. etcd opens its client port only after it
   /// has had a leader, and clients retry until then. A starting member therefore avoids the "no
   /// leader" error, which would end their watches.
-  Status refusal() {
+  Status noLeaderStatus() {
     return hadLeader
         ? WireError.NO_LEADER.status()
         : Status.UNAVAILABLE.withDescription("the member is starting and has no leader yet");
@@ -67,7 +67,7 @@ public final class LeaderRequired {
 
   /// Closes all streams that are not exempt. Thread-safe.
   public void endAll() {
-    Status refusal = refusal();
+    Status refusal = noLeaderStatus();
     open.stream()
         .filter(call -> !call.exempt.getAsBoolean())
         .forEach(call -> call.close(refusal, new Metadata()));

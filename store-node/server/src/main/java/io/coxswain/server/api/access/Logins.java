@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Source: etcd `server/etcdserver/v3_server.go`, `Authenticate`.
 public final class Logins {
   /// Maximum retries of a login during which users or roles changed.
-  private static final int AGAIN_MAX = 10;
+  private static final int RETRIES_MAX = 10;
 
   private final Supplier<AuthReads> auth;
   private final Authentication authentication;
@@ -46,32 +46,32 @@ public final class Logins {
   /// @return the token; fails with the same error for a wrong name and a wrong password
   public CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals) {
-    return logIn(call, request, proposals, AGAIN_MAX);
+    return logIn(call, request, proposals, RETRIES_MAX);
   }
 
   private CompletableFuture<String> logIn(
-      PasswordCall call, AuthenticateRequest request, Proposals proposals, int againMax) {
+      PasswordCall call, AuthenticateRequest request, Proposals proposals, int retriesLeft) {
     CompletableFuture<Void> readable = RequestFailed.attempt(reads::linearizable);
     // Continue in the background: one ReadIndex round can release a thousand logins, and it
     // completes on a lane that serves all clients.
     Executor steps =
         readable.isDone() ? Runnable::run : loops.background(call.origin().connection());
     return readable
-        .thenComposeAsync(_ -> compare(call, request, proposals, auth.get()), steps)
+        .thenComposeAsync(_ -> verifyAndIssueToken(call, request, proposals, auth.get()), steps)
         .exceptionallyCompose(failure ->
-            againMax > 0
-                    && Causes.of(failure) instanceof RequestFailed refused
+            retriesLeft > 0
+                    && Causes.unwrap(failure) instanceof RequestFailed refused
                     && refused.error() == WireError.AUTH_OLD_REVISION
-                ? logIn(call, request, proposals, againMax - 1)
+                ? logIn(call, request, proposals, retriesLeft - 1)
                 : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<String> compare(
+  private CompletableFuture<String> verifyAndIssueToken(
       PasswordCall call, AuthenticateRequest request, Proposals proposals, AuthReads users) {
-    RequestFailed.refuseIf(!users.isEnabled(), WireError.AUTH_NOT_ENABLED);
+    RequestFailed.rejectIf(!users.isEnabled(), WireError.AUTH_NOT_ENABLED);
     Caller user = new Caller(request.getName(), users.revision());
     Password password = users.password(request.getName()).orElse(new Password("", false));
-    if (password.none()) {
+    if (password.noPassword()) {
       failures.record(call, request.getName(), "the user has no password");
       throw Status.UNKNOWN
           .withDescription("auth: authentication failed, password was given for no password user")
@@ -86,7 +86,7 @@ public final class Logins {
           }
         })
         .thenCompose(matches -> {
-          RequestFailed.refuseIf(!matches, WireError.AUTH_FAILED);
+          RequestFailed.rejectIf(!matches, WireError.AUTH_FAILED);
           return authentication.tokens().assign(user, proposals);
         });
   }

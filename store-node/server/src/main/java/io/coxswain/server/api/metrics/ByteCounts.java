@@ -11,8 +11,8 @@ public final class ByteCounts extends ServerStreamTracer.Factory {
   private final ServerStreamTracer tracer;
 
   public ByteCounts(Metrics metrics) {
-    Count sent = metrics.count(Metric.CLIENT_SENT_BYTES);
-    Count received = metrics.count(Metric.CLIENT_RECEIVED_BYTES);
+    Count sent = metrics.counter(Metric.CLIENT_SENT_BYTES);
+    Count received = metrics.counter(Metric.CLIENT_RECEIVED_BYTES);
     // The tracer has no per-stream state, so all streams share it.
     tracer =
         new ServerStreamTracer() {

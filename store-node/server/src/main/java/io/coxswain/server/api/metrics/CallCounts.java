@@ -84,7 +84,7 @@ public final class CallCounts implements ServerInterceptor {
     CountedCall(ServerCall<Q, R> call, MethodCounts counts) {
       super(call);
       this.counts = counts;
-      this.timer = counts.timer();
+      this.timer = counts.startTimer();
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class CallCounts implements ServerInterceptor {
     synchronized void end(Status.Code code) {
       if (!ended) {
         ended = true;
-        counts.handled(code);
+        counts.countHandled(code);
         timer.run();
       }
     }
@@ -127,15 +127,16 @@ public final class CallCounts implements ServerInterceptor {
       String service = Objects.requireNonNull(method.getServiceName());
       String name = Objects.requireNonNull(method.getBareMethodName());
       unary = method.getType() == MethodDescriptor.MethodType.UNARY;
-      started = metrics.count(Metric.GRPC_STARTED, type, service, name);
-      received = metrics.count(Metric.GRPC_RECEIVED, type, service, name);
-      sent = metrics.count(Metric.GRPC_SENT, type, service, name);
+      started = metrics.counter(Metric.GRPC_STARTED, type, service, name);
+      received = metrics.counter(Metric.GRPC_RECEIVED, type, service, name);
+      sent = metrics.counter(Metric.GRPC_SENT, type, service, name);
       timers =
           clock
-              .map(now -> timers(now, metrics.observe(Metric.GRPC_HANDLING, type, service, name)))
+              .map(now -> timers(now, metrics.histogram(Metric.GRPC_HANDLING, type, service, name)))
               .orElse(() -> () -> {});
       for (Status.Code code : Status.Code.values()) {
-        handled.put(code, metrics.count(Metric.GRPC_HANDLED, type, service, name, codeName(code)));
+        handled.put(
+            code, metrics.counter(Metric.GRPC_HANDLED, type, service, name, codeName(code)));
       }
     }
 
@@ -147,11 +148,11 @@ public final class CallCounts implements ServerInterceptor {
     }
 
     /// Starts timing a call. Run the result when the call ends.
-    Runnable timer() {
+    Runnable startTimer() {
       return timers.get();
     }
 
-    void handled(Status.Code code) {
+    void countHandled(Status.Code code) {
       Objects.requireNonNull(handled.get(code)).increment();
     }
   }

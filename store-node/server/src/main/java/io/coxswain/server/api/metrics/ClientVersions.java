@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// Counts calls by the API version that the client reports. Any caller chooses that string, so it counts as "other" unless it looks like a
 /// version and is among the first 50.
 public final class ClientVersions {
-  private static final int DIFFERENT_MAX = 50;
+  private static final int DISTINCT_VERSIONS_MAX = 50;
   private static final String OTHER = "other";
   private static final Pattern VERSION = Pattern.compile("[\\w.+-]{0,32}");
 
@@ -27,10 +27,12 @@ public final class ClientVersions {
     Count known = counts.get(version);
     if (known == null) {
       String label =
-          counts.size() < DIFFERENT_MAX && VERSION.matcher(version).matches() ? version : OTHER;
+          counts.size() < DISTINCT_VERSIONS_MAX && VERSION.matcher(version).matches()
+              ? version
+              : OTHER;
       known =
           counts.computeIfAbsent(
-              label, l -> metrics.count(Metric.CLIENT_REQUESTS, isUnary ? "unary" : "stream", l));
+              label, l -> metrics.counter(Metric.CLIENT_REQUESTS, isUnary ? "unary" : "stream", l));
     }
     known.increment();
   }

@@ -30,18 +30,18 @@ public final class RequestTimes {
   }
 
   /// Times a request until the future completes.
-  public <T> CompletableFuture<T> of(String type, Supplier<CompletableFuture<T>> start) {
+  public <T> CompletableFuture<T> time(String type, Supplier<CompletableFuture<T>> start) {
     long begun = clock.nanoTime();
-    CompletableFuture<T> answer = start.get();
-    var _ = answer.whenComplete((_, failure) -> observe(type, failure == null, begun));
-    return answer;
+    CompletableFuture<T> response = start.get();
+    var _ = response.whenComplete((_, failure) -> observe(type, failure == null, begun));
+    return response;
   }
 
   /// Times a read, including its wait for `readable`.
   ///
-  /// @param answer builds the response; an exception that it throws becomes a failed future
-  public <T> Supplier<CompletableFuture<T>> read(
-      String type, CompletableFuture<Void> readable, Supplier<CompletableFuture<T>> answer) {
+  /// @param response builds the response; an exception that it throws becomes a failed future
+  public <T> Supplier<CompletableFuture<T>> timeRead(
+      String type, CompletableFuture<Void> readable, Supplier<CompletableFuture<T>> response) {
     long begun = clock.nanoTime();
     var _ =
         readable.whenComplete((_, failure) -> {
@@ -52,7 +52,7 @@ public final class RequestTimes {
     return () -> {
       CompletableFuture<T> built;
       try {
-        built = answer.get();
+        built = response.get();
       } catch (RuntimeException failed) {
         built = CompletableFuture.failedFuture(failed);
       }
@@ -65,7 +65,7 @@ public final class RequestTimes {
     Map<String, DoubleConsumer> known = success ? successes : failures;
     known
         .computeIfAbsent(
-            type, name -> metrics.observe(Metric.REQUEST_TIME, name, String.valueOf(success)))
+            type, name -> metrics.histogram(Metric.REQUEST_TIME, name, String.valueOf(success)))
         .accept((clock.nanoTime() - begun) / NANOS_PER_SECOND);
   }
 }

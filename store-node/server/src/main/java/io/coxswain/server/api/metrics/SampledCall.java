@@ -31,7 +31,7 @@ public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private String method;
   private @Nullable ByteString key;
   private long requestBytes;
-  private long answerBytes;
+  private long responseBytes;
 
   /// Must be constructed while the call is being opened.
   public SampledCall(ServerCall<Q, R> call, String user, List<TrafficSample> samples) {
@@ -49,7 +49,7 @@ public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         : "";
   }
 
-  public ServerCall.Listener<Q> listening(ServerCall.Listener<Q> next) {
+  public ServerCall.Listener<Q> wrapListener(ServerCall.Listener<Q> next) {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onMessage(Q request) {
@@ -65,14 +65,14 @@ public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   @Override
   public void sendMessage(R message) {
-    answerBytes += ((MessageLite) message).getSerializedSize();
+    responseBytes += ((MessageLite) message).getSerializedSize();
     super.sendMessage(message);
   }
 
   @Override
   public void close(Status status, Metadata trailers) {
-    long sent = Math.max(answerBytes, chunked == null ? 0 : chunked.bytesInPieces());
-    samples.forEach(sample -> sample.call(client, method, key, requestBytes, sent));
+    long sent = Math.max(responseBytes, chunked == null ? 0 : chunked.chunkedBytes());
+    samples.forEach(sample -> sample.recordCall(client, method, key, requestBytes, sent));
     super.close(status, trailers);
   }
 

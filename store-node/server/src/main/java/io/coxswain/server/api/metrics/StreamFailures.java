@@ -15,7 +15,7 @@ import java.util.Set;
 /// malformed. As in etcd, a client disconnect is not a failure. Send failures are not counted,
 /// because gRPC reports them only as disconnects.
 public final class StreamFailures extends ServerStreamTracer.Factory {
-  private static final Set<Status.Code> CLIENT_WENT =
+  private static final Set<Status.Code> DISCONNECT_CODES =
       Set.of(
           Status.Code.OK,
           Status.Code.CANCELLED,
@@ -35,11 +35,11 @@ public final class StreamFailures extends ServerStreamTracer.Factory {
   }
 
   private static ServerStreamTracer tracer(Metrics metrics, String api) {
-    Count failures = metrics.count(Metric.STREAM_FAILURES, "receive", api);
+    Count failures = metrics.counter(Metric.STREAM_FAILURES, "receive", api);
     return new ServerStreamTracer() {
       @Override
       public void streamClosed(Status status) {
-        if (!CLIENT_WENT.contains(status.getCode())) {
+        if (!DISCONNECT_CODES.contains(status.getCode())) {
           failures.increment();
         }
       }

@@ -60,20 +60,20 @@ public final class TimedBackend {
 
     Ranges(KvReads kv, Metrics metrics) {
       this.kv = kv;
-      this.successes = metrics.observe(Metric.RANGE_TIME, "true");
-      this.failures = metrics.observe(Metric.RANGE_TIME, "false");
+      this.successes = metrics.histogram(Metric.RANGE_TIME, "true");
+      this.failures = metrics.histogram(Metric.RANGE_TIME, "false");
     }
 
     @Override
     public RangeAnswer range(RangeQuery query, ReadCost max) {
       long start = clock.nanoTime();
-      boolean answered = false;
+      boolean succeeded = false;
       try {
         RangeAnswer answer = kv.range(query, max);
-        answered = true;
+        succeeded = true;
         return answer;
       } finally {
-        (answered ? successes : failures).accept(secondsSince(start));
+        (succeeded ? successes : failures).accept(secondsSince(start));
       }
     }
 
@@ -93,8 +93,8 @@ public final class TimedBackend {
     }
 
     @Override
-    public long visitNanos(RangeQuery query, long nanosMax) {
-      return kv.visitNanos(query, nanosMax);
+    public long estimateVisitNanos(RangeQuery query, long nanosMax) {
+      return kv.estimateVisitNanos(query, nanosMax);
     }
 
     @Override
@@ -127,10 +127,10 @@ public final class TimedBackend {
 
     Watches(WatchHub hub, Metrics metrics) {
       this.hub = hub;
-      this.events = metrics.observe(Metric.WATCH_EVENTS_TIME);
-      this.perEvent = metrics.observe(Metric.WATCH_EVENT_TIME);
-      this.control = metrics.observe(Metric.WATCH_CONTROL_TIME);
-      this.progress = metrics.observe(Metric.WATCH_PROGRESS_TIME);
+      this.events = metrics.histogram(Metric.WATCH_EVENTS_TIME);
+      this.perEvent = metrics.histogram(Metric.WATCH_EVENT_TIME);
+      this.control = metrics.histogram(Metric.WATCH_CONTROL_TIME);
+      this.progress = metrics.histogram(Metric.WATCH_PROGRESS_TIME);
     }
 
     @Override
@@ -180,8 +180,8 @@ public final class TimedBackend {
             }
 
             @Override
-            public void cutOff() {
-              outlet.cutOff();
+            public void abort() {
+              outlet.abort();
             }
           });
     }

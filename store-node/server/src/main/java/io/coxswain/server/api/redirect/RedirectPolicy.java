@@ -139,7 +139,12 @@ final class RedirectPolicy {
   /// @param waited how long the call has waited while the member was sick
   /// @param draining the call's connection is being closed
   boolean ends(
-      Attempt.Call call, CallKind kind, boolean readmitted, Duration waited, boolean draining, long nowNanos) {
+      Attempt.Call call,
+      CallKind kind,
+      boolean readmitted,
+      Duration waited,
+      boolean draining,
+      long nowNanos) {
     boolean graceOver = waited.compareTo(GRACE) >= 0;
     if (canForward(kind) && !graceOver) {
       return false;

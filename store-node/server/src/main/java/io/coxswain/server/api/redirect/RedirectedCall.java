@@ -171,7 +171,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       finish(watchers);
     } else if (!isReading() || withdraw(kind)) {
       end(true);
-    } else if (kind == CallKind.WAITING && draining && claim != null && claim.withdraw()) {
+    } else if (kind == CallKind.WAITING && draining && claim != null && claim.tryWithdraw()) {
       end(false);
     }
   }
@@ -181,7 +181,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     return switch (kind) {
       case WATCH, KEEP_ALIVE -> true;
       case READ, LOGIN, TIME_TO_LIVE -> firstRequest() != null && !isResponding();
-      case WRITE -> firstRequest() != null && claim != null && claim.withdraw();
+      case WRITE -> firstRequest() != null && claim != null && claim.tryWithdraw();
       case EXEMPT, LOCAL_READ, UNCLAIMED_WRITE, WAITING -> false;
     };
   }

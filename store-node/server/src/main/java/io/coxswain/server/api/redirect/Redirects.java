@@ -47,7 +47,7 @@ public final class Redirects implements ServerInterceptor {
     this.enabled = enabled;
     this.facts = facts;
     this.metrics = metrics;
-    this.drained = metrics.count(LimitMetric.CLIENT_DRAINS);
+    this.drained = metrics.counter(LimitMetric.CLIENT_DRAINS);
     this.shared =
         new RedirectedCall.Shared(
             new RedirectPolicy(facts, clock.nanoTime()),
@@ -118,7 +118,7 @@ public final class Redirects implements ServerInterceptor {
 
   private void count(ClientKind client, Sickness cause) {
     metrics
-        .count(
+        .counter(
             LimitMetric.CLIENT_REDIRECTS,
             client.name().toLowerCase(Locale.ROOT),
             cause.name().toLowerCase(Locale.ROOT))

@@ -49,7 +49,7 @@ public final class AnswerBudget {
   private static final long NANOS_PER_STEP = Duration.ofSeconds(1).toNanos();
 
   /// A pool counts as congested once a request has waited this long.
-  private static final long CROWDED_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long CONGESTED_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Ledger ledger;
   private final Clock clock;
@@ -89,13 +89,13 @@ public final class AnswerBudget {
 
     /// Partly sent responses and new responses are served alternately, so that neither group can
     /// starve the other.
-    private final FairQueue<Waiting> begun = new FairQueue<>();
+    private final FairQueue<Waiting> continuations = new FairQueue<>();
 
-    private final FairQueue<Waiting> newcomers = new FairQueue<>();
-    private final SequencedSet<Waiting> newcomersByAge = new LinkedHashSet<>();
+    private final FairQueue<Waiting> newRequests = new FairQueue<>();
+    private final SequencedSet<Waiting> newRequestsByAge = new LinkedHashSet<>();
     private final Set<Grant> granted = new LinkedHashSet<>();
-    private final Holdings<Grant> taken = new Holdings<>();
-    private boolean newcomersTurn;
+    private final Holdings<Grant> reserved = new Holdings<>();
+    private boolean preferNewRequest;
     private boolean newestTurn;
 
     private Queue(long bytesMax) {
@@ -109,27 +109,27 @@ public final class AnswerBudget {
 
     /// Whether this holder would have to wait now.
     synchronized boolean isFull(Holder holder) {
-      return taken.total() >= bytesMax
+      return reserved.total() >= bytesMax
           || exceedsShare(holder, SMALL_BYTES_MAX)
-          || nextLine(newcomers) != null
-          || nextLine(begun) != null;
+          || nextHolderQueue(newRequests) != null
+          || nextHolderQueue(continuations) != null;
     }
 
     private boolean exceedsShare(Holder holder, long more) {
-      return taken.total() + more > bytesMax / 4 * 3 && taken.heldBy(holder) > bytesMax / 8;
+      return reserved.total() + more > bytesMax / 4 * 3 && reserved.heldBy(holder) > bytesMax / 8;
     }
 
     /// Accounts for a response that is already in memory, without waiting or checking the limit.
-    Grant takeNow(long bytes, ChunkedCall<?, ?> call) {
+    Grant reserveNow(long bytes, ChunkedCall<?, ?> call) {
       return grant(call.origin().holder(), bytes, call::reset);
     }
 
     /// Reserves memory for a call's response. A new response stops waiting when the call ends.
-    public CompletableFuture<Grant> take(long bytes, boolean hasBegun, ChunkedCall<?, ?> call) {
+    public CompletableFuture<Grant> reserve(long bytes, boolean hasBegun, ChunkedCall<?, ?> call) {
       Waiting next = enqueue(call.origin().holder(), bytes, hasBegun, call::reset);
       if (!hasBegun && !next.future.isDone()) {
         call.whenEnded(() -> {
-          if (removeNewcomer(next)) {
+          if (removeNewRequest(next)) {
             next.future.completeExceptionally(new RequestFailed(WireError.CANCELED));
           }
         });
@@ -140,57 +140,57 @@ public final class AnswerBudget {
     /// Reserves memory, and queues the request if the pool is full.
     ///
     /// @param hasBegun whether part of the response has been sent; if so, the wait has no timeout
-    /// @param stalled aborts the response if the client does not read it
+    /// @param onStall aborts the response if the client does not read it
     /// @return a future that fails with [WireError#TOO_MANY_REQUESTS] if the wait times out
-    public CompletableFuture<Grant> take(
-        Holder holder, long bytes, boolean hasBegun, Runnable stalled) {
-      return enqueue(holder, bytes, hasBegun, stalled).future;
+    public CompletableFuture<Grant> reserve(
+        Holder holder, long bytes, boolean hasBegun, Runnable onStall) {
+      return enqueue(holder, bytes, hasBegun, onStall).future;
     }
 
-    private Waiting enqueue(Holder holder, long bytes, boolean hasBegun, Runnable stalled) {
-      Waiting next = new Waiting(holder, bytes, stalled, clock.nanoTime());
+    private Waiting enqueue(Holder holder, long bytes, boolean hasBegun, Runnable onStall) {
+      Waiting next = new Waiting(holder, bytes, onStall, clock.nanoTime());
       synchronized (this) {
-        (hasBegun ? begun : newcomers).add(holder, next);
+        (hasBegun ? continuations : newRequests).add(holder, next);
         if (!hasBegun) {
-          newcomersByAge.add(next);
+          newRequestsByAge.add(next);
         }
       }
-      serve();
+      grantWaiting();
       return next;
     }
 
-    private synchronized boolean removeNewcomer(Waiting waiting) {
-      newcomers.remove(waiting.holder, waiting);
-      return newcomersByAge.remove(waiting);
+    private synchronized boolean removeNewRequest(Waiting waiting) {
+      newRequests.remove(waiting.holder, waiting);
+      return newRequestsByAge.remove(waiting);
     }
 
-    private void serve() {
-      for (Waiting next = nextThatFits(); next != null; next = nextThatFits()) {
+    private void grantWaiting() {
+      for (Waiting next = grantNextIfFits(); next != null; next = grantNextIfFits()) {
         // If the call has ended meanwhile, the recipient releases the grant.
         next.future.complete(next.grant);
       }
     }
 
-    private synchronized @Nullable Waiting nextThatFits() {
-      SequencedSet<Waiting> continuing = nextLine(begun);
-      Waiting next = continuing == null || newcomersTurn ? nextNewcomer() : null;
+    private synchronized @Nullable Waiting grantNextIfFits() {
+      SequencedSet<Waiting> continuing = nextHolderQueue(continuations);
+      Waiting next = continuing == null || preferNewRequest ? nextNewRequest() : null;
       if (next == null && continuing != null) {
         next = continuing.getFirst();
       }
-      if (next == null || (taken.total() > 0 && taken.total() + next.bytes > bytesMax)) {
+      if (next == null || (reserved.total() > 0 && reserved.total() + next.bytes > bytesMax)) {
         return null;
       }
-      boolean newcomer = newcomersByAge.remove(next);
-      newcomersTurn = !newcomer;
-      newestTurn ^= newcomer;
-      (newcomer ? newcomers : begun).served(next.holder, next);
-      next.grant = grant(next.holder, next.bytes, next.stalled);
+      boolean isNew = newRequestsByAge.remove(next);
+      preferNewRequest = !isNew;
+      newestTurn ^= isNew;
+      (isNew ? newRequests : continuations).markServed(next.holder, next);
+      next.grant = grant(next.holder, next.bytes, next.onStall);
       return next;
     }
 
     /// Returns the waiting requests of the next holder that is within its share.
-    private @Nullable SequencedSet<Waiting> nextLine(FairQueue<Waiting> queue) {
-      for (SequencedSet<Waiting> line : queue.lines()) {
+    private @Nullable SequencedSet<Waiting> nextHolderQueue(FairQueue<Waiting> queue) {
+      for (SequencedSet<Waiting> line : queue.holderQueues()) {
         if (!exceedsShare(line.getFirst().holder, line.getFirst().bytes)) {
           return line;
         }
@@ -202,20 +202,20 @@ public final class AnswerBudget {
     /// of the older requests probably belong to clients that do not read, and a request queued
     /// behind them would time out. Those clients may be many holders, so every second pick is the
     /// newest request of any holder.
-    private @Nullable Waiting nextNewcomer() {
-      SequencedSet<Waiting> line = nextLine(newcomers);
+    private @Nullable Waiting nextNewRequest() {
+      SequencedSet<Waiting> line = nextHolderQueue(newRequests);
       if (line == null) {
         return null;
       }
       Waiting first = line.getFirst();
-      Waiting newest = (newestTurn ? newcomersByAge : line).getLast();
-      boolean crowded = clock.nanoTime() - first.sinceNanos >= CROWDED_NANOS;
-      return crowded && !exceedsShare(newest.holder, newest.bytes) ? newest : first;
+      Waiting newest = (newestTurn ? newRequestsByAge : line).getLast();
+      boolean congested = clock.nanoTime() - first.sinceNanos >= CONGESTED_NANOS;
+      return congested && !exceedsShare(newest.holder, newest.bytes) ? newest : first;
     }
 
-    private synchronized Grant grant(Holder holder, long bytes, Runnable stalled) {
-      Grant grant = new Grant(this, holder, stalled, clock.nanoTime());
-      grant.change(bytes);
+    private synchronized Grant grant(Holder holder, long bytes, Runnable onStall) {
+      Grant grant = new Grant(this, holder, onStall, clock.nanoTime());
+      grant.setBytes(bytes);
       granted.add(grant);
       return grant;
     }
@@ -225,38 +225,39 @@ public final class AnswerBudget {
       List<Waiting> late;
       List<Grant> unread;
       synchronized (this) {
-        late = newcomers.stream().filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX).toList();
-        late.forEach(this::removeNewcomer);
-        unread = unread(now);
-        unread.addAll(slowOfLargestHolder(now));
+        late =
+            newRequests.stream().filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX).toList();
+        late.forEach(this::removeNewRequest);
+        unread = revokeStalled(now);
+        unread.addAll(revokeSlowOfLargestHolder(now));
       }
       late.forEach(each ->
           each.future.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
-      unread.forEach(each -> each.stalled.run());
-      serve();
+      unread.forEach(each -> each.onStall.run());
+      grantWaiting();
     }
 
     /// Selects long-running responses of the largest holder to abort, before a holder without any
     /// memory times out. This catches clients that read very slowly but never stall.
-    private List<Grant> slowOfLargestHolder(long now) {
+    private List<Grant> revokeSlowOfLargestHolder(long now) {
       Optional<Waiting> starved =
-          newcomersByAge.stream()
+          newRequestsByAge.stream()
               .filter(each ->
-                  now - each.sinceNanos >= WAIT_NANOS_MAX / 2 && taken.heldBy(each.holder) == 0)
+                  now - each.sinceNanos >= WAIT_NANOS_MAX / 2 && reserved.heldBy(each.holder) == 0)
               .findFirst();
       List<Grant> slow = new ArrayList<>();
       if (starved.isPresent()) {
         long wanted = starved.get().bytes;
-        long missing = taken.total() + wanted - bytesMax;
-        for (Grant grant : taken.itemsOfLargestAbove(Math.max(wanted, bytesMax / 8))) {
+        long missing = reserved.total() + wanted - bytesMax;
+        for (Grant grant : reserved.itemsOfLargestAbove(Math.max(wanted, bytesMax / 8))) {
           if (missing > 0
-              && !grant.takenBack
+              && !grant.revoked
               && !grant.building
               && now - grant.grantedNanos >= WAIT_NANOS_MAX / 2) {
-            grant.takenBack = true;
+            grant.revoked = true;
             slow.add(grant);
           }
-          missing -= grant.takenBack ? grant.bytes : 0;
+          missing -= grant.revoked ? grant.bytes : 0;
         }
       }
       return slow;
@@ -264,27 +265,28 @@ public final class AnswerBudget {
 
     /// Selects the grants to revoke, longest stalled first: all that exceed the stall timeout, and
     /// as many that exceed the shorter timeout as the waiting requests need.
-    private List<Grant> unread(long now) {
+    private List<Grant> revokeStalled(long now) {
       long wanted =
-          Stream.concat(begun.stream(), newcomers.stream())
-              .filter(each -> now - each.sinceNanos >= CROWDED_NANOS)
+          Stream.concat(continuations.stream(), newRequests.stream())
+              .filter(each -> now - each.sinceNanos >= CONGESTED_NANOS)
               .mapToLong(each -> each.bytes)
               .sum();
-      List<Grant> mostSilentFirst =
+      List<Grant> longestStalledFirst =
           granted.stream()
               .filter(each -> !each.building)
               .sorted(comparingLong(each -> each.sinceNanos - now))
               .toList();
       List<Grant> unread = new ArrayList<>();
-      for (Grant grant : mostSilentFirst) {
-        long silence = now - grant.sinceNanos;
+      for (Grant grant : longestStalledFirst) {
+        long stalledNanos = now - grant.sinceNanos;
         boolean tooLong =
-            silence >= STALL_NANOS_MAX || (wanted > 0 && silence >= grant.patienceIfFull());
-        if (tooLong && !grant.takenBack) {
-          grant.takenBack = true;
+            stalledNanos >= STALL_NANOS_MAX
+                || (wanted > 0 && stalledNanos >= grant.congestedStallTimeoutNanos());
+        if (tooLong && !grant.revoked) {
+          grant.revoked = true;
           unread.add(grant);
         }
-        if (grant.takenBack) {
+        if (grant.revoked) {
           wanted -= grant.bytes; // This memory is about to be released.
         }
       }
@@ -297,7 +299,7 @@ public final class AnswerBudget {
     private final Queue queue;
     private final Holder holder;
     private final long grantedNanos;
-    private final Runnable stalled;
+    private final Runnable onStall;
     private long sinceNanos;
     private long bytes;
 
@@ -305,19 +307,19 @@ public final class AnswerBudget {
     private long stepBytes;
 
     private boolean building;
-    private boolean takenBack;
+    private boolean revoked;
     private boolean released;
 
-    private Grant(Queue queue, Holder holder, Runnable stalled, long sinceNanos) {
+    private Grant(Queue queue, Holder holder, Runnable onStall, long sinceNanos) {
       this.holder = holder;
       this.grantedNanos = sinceNanos;
       this.queue = queue;
-      this.stalled = stalled;
+      this.onStall = onStall;
       this.sinceNanos = sinceNanos;
     }
 
-    /// Suspends the stall timeout until [#step(long)], because the response is still being built.
-    void building() {
+    /// Suspends the stall timeout until [#recordProgress(long)], because the response is still being built.
+    void markBuilding() {
       synchronized (queue) {
         building = true;
       }
@@ -327,7 +329,7 @@ public final class AnswerBudget {
     ///
     /// @param next the size of that write, or 0 for the whole grant
     @Override
-    public void step(long next) {
+    public void recordProgress(long next) {
       synchronized (queue) {
         building = false;
         sinceNanos = clock.nanoTime();
@@ -335,7 +337,7 @@ public final class AnswerBudget {
       }
     }
 
-    private long patienceIfFull() {
+    private long congestedStallTimeoutNanos() {
       long atOnce = stepBytes == 0 ? bytes : stepBytes;
       return Math.clamp(
           NANOS_PER_STEP * Math.ceilDiv(atOnce, SMALL_BYTES_MAX),
@@ -344,18 +346,18 @@ public final class AnswerBudget {
     }
 
     /// Adjusts the grant to the response's actual size.
-    void resize(long now) {
+    void resize(long newBytes) {
       synchronized (queue) {
         if (!released) {
-          change(now);
+          setBytes(newBytes);
         }
       }
-      queue.serve();
+      queue.grantWaiting();
     }
 
     /// Reserves memory for the next chunk of the same response, without a timeout.
-    CompletableFuture<Grant> another(long bytes) {
-      return queue.take(holder, bytes, true, stalled);
+    CompletableFuture<Grant> reserveNext(long bytes) {
+      return queue.reserve(holder, bytes, true, onStall);
     }
 
     @Override
@@ -364,21 +366,21 @@ public final class AnswerBudget {
         if (released) {
           return;
         }
-        change(0);
+        setBytes(0);
         released = true;
         queue.granted.remove(this);
       }
-      queue.serve();
+      queue.grantWaiting();
     }
 
-    private void change(long now) {
-      queue.taken.set(holder, this, now);
-      if (now > bytes) {
-        ledger.take(Share.ANSWERS, now - bytes);
+    private void setBytes(long newBytes) {
+      queue.reserved.set(holder, this, newBytes);
+      if (newBytes > bytes) {
+        ledger.reserve(Share.ANSWERS, newBytes - bytes);
       } else {
-        ledger.giveBack(Share.ANSWERS, bytes - now);
+        ledger.release(Share.ANSWERS, bytes - newBytes);
       }
-      bytes = now;
+      bytes = newBytes;
     }
   }
 
@@ -386,14 +388,14 @@ public final class AnswerBudget {
     private final CompletableFuture<Grant> future = new CompletableFuture<>();
     private final Holder holder;
     private final long bytes;
-    private final Runnable stalled;
+    private final Runnable onStall;
     private final long sinceNanos;
     private @Nullable Grant grant;
 
-    private Waiting(Holder holder, long bytes, Runnable stalled, long sinceNanos) {
+    private Waiting(Holder holder, long bytes, Runnable onStall, long sinceNanos) {
       this.holder = holder;
       this.bytes = bytes;
-      this.stalled = stalled;
+      this.onStall = onStall;
       this.sinceNanos = sinceNanos;
     }
   }

@@ -27,11 +27,11 @@ public interface ChunkSink {
   ///
   /// @param sent notified when the write completes; the client has then read all but one
   ///     flow-control window
-  void send(ByteString piece, Sent sent);
+  void send(ByteString chunk, Sent sent);
 
   /// Whether the sink forwards bytes unchanged. If not, it accepts only the chunks of a
   /// `RangeResponse`.
-  default boolean takesAnyMessage() {
+  default boolean acceptsAnyMessage() {
     return true;
   }
 
@@ -43,7 +43,7 @@ public interface ChunkSink {
 
   /// Runs `action` once the client has read the whole response or has disconnected. Called after
   /// gRPC reports the call as complete.
-  default void whenTaken(Runnable action) {
+  default void whenConsumed(Runnable action) {
     action.run();
   }
 
@@ -62,7 +62,7 @@ public interface ChunkSink {
 
   /// Whether the connection is writable. If it is, unsent data waits only for the client's
   /// flow-control window. May be called from any thread.
-  default boolean takesMore() {
+  default boolean isWritable() {
     return false;
   }
 

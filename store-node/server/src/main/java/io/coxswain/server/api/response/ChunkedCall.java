@@ -17,40 +17,40 @@ import org.jspecify.annotations.Nullable;
 /// sends only on the client's event loop.
 public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
-  private final @Nullable ChunkSink outlet;
+  private final @Nullable ChunkSink sink;
   private final LongConsumer sentBytes;
   private final CallOrigin origin = ChunkSink.openingOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private final WriteClaim claim = new WriteClaim();
-  private @Nullable Pieces pieces;
+  private @Nullable Pieces chunks;
   private volatile boolean ended;
 
   /// Produces the chunks of one message, including its gRPC length prefix.
   public interface Pieces {
     /// Sends all chunks.
     ///
-    /// @param over notified of whether all chunks were written
-    void send(ChunkSink outlet, ChunkSink.Sent over);
+    /// @param onDone notified of whether all chunks were written
+    void send(ChunkSink sink, ChunkSink.Sent onDone);
 
     /// Returns the length of the message, without the prefix.
     long messageBytes();
   }
 
   /// @param method the method's original descriptor, which interceptors and the service see
-  /// @param outlet the transport stream, or null for an in-process call
+  /// @param sink the transport stream, or null for an in-process call
   /// @param sentBytes counts the bytes that bypass gRPC
   ChunkedCall(
       ServerCall<Q, R> call,
       MethodDescriptor<Q, R> method,
-      @Nullable ChunkSink outlet,
+      @Nullable ChunkSink sink,
       LongConsumer sentBytes) {
     super(call);
     this.sentBytes = sentBytes;
     this.method = method;
-    this.outlet = outlet;
+    this.sink = sink;
   }
 
-  ServerCall.Listener<Q> listening(ServerCall.Listener<Q> next) {
+  ServerCall.Listener<Q> wrapListener(ServerCall.Listener<Q> next) {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onCancel() {
@@ -60,10 +60,10 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
       @Override
       public void onComplete() {
-        if (outlet == null) {
+        if (sink == null) {
           end();
         } else {
-          outlet.whenTaken(ChunkedCall.this::end);
+          sink.whenConsumed(ChunkedCall.this::end);
         }
         super.onComplete();
       }
@@ -108,24 +108,24 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Whether the call has a stream of its own to write chunks to.
   boolean canSendChunks() {
-    return outlet != null;
+    return sink != null;
   }
 
   /// Sends the call's one message in chunks: the headers at once, and the chunks when the call is closed with OK.
   void sendChunked(Pieces message) {
-    pieces = message;
+    chunks = message;
     sendHeaders(new Metadata());
   }
 
   /// Returns the size of the chunked message, or 0 if there is none.
-  public long bytesInPieces() {
-    return pieces == null ? 0 : pieces.messageBytes();
+  public long chunkedBytes() {
+    return chunks == null ? 0 : chunks.messageBytes();
   }
 
   /// Resets the stream immediately. Used when the client does not read its response.
   public void reset() {
-    if (outlet != null) {
-      outlet.reset();
+    if (sink != null) {
+      sink.reset();
     }
   }
 
@@ -137,13 +137,13 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Sends the chunked message, if there is one, and then the trailers.
   @Override
   public void close(Status status, Metadata trailers) {
-    Pieces message = pieces;
-    if (message == null || outlet == null || !status.isOk()) {
+    Pieces message = chunks;
+    if (message == null || sink == null || !status.isOk()) {
       super.close(status, trailers);
       return;
     }
     message.send(
-        outlet,
+        sink,
         success -> {
           if (success) {
             sentBytes.accept(message.messageBytes());

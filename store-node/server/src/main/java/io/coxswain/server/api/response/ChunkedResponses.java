@@ -26,25 +26,26 @@ public final class ChunkedResponses {
   }
 
   /// @param sentBytes counts the bytes that are sent in chunks
-  public static ServerServiceDefinition in(
+  public static ServerServiceDefinition wrap(
       ServerServiceDefinition service, LongConsumer sentBytes) {
     ServerServiceDefinition.Builder all =
         ServerServiceDefinition.builder(service.getServiceDescriptor().getName());
-    service.getMethods().forEach(method -> all.addMethod(prepared(method, sentBytes)));
+    service.getMethods().forEach(method -> all.addMethod(wrapMethod(method, sentBytes)));
     return all.build();
   }
 
-  private static <Q, R> ServerMethodDefinition<Q, R> prepared(
+  private static <Q, R> ServerMethodDefinition<Q, R> wrapMethod(
       ServerMethodDefinition<Q, R> method, LongConsumer sentBytes) {
-    MethodDescriptor<Q, R> inside = method.getMethodDescriptor();
-    boolean range = inside.getFullMethodName().equals(KVGrpc.getRangeMethod().getFullMethodName());
+    MethodDescriptor<Q, R> original = method.getMethodDescriptor();
+    boolean range =
+        original.getFullMethodName().equals(KVGrpc.getRangeMethod().getFullMethodName());
     return ServerMethodDefinition.create(
-        range ? inside.toBuilder().setType(MethodType.SERVER_STREAMING).build() : inside,
+        range ? original.toBuilder().setType(MethodType.SERVER_STREAMING).build() : original,
         (call, headers) -> {
           ChunkedCall<Q, R> chunked =
-              new ChunkedCall<>(call, inside, ChunkSink.OPENING.get(), sentBytes);
+              new ChunkedCall<>(call, original, ChunkSink.OPENING.get(), sentBytes);
           Context context = Context.current().withValue(CALL, chunked);
-          return chunked.listening(
+          return chunked.wrapListener(
               Contexts.interceptCall(context, chunked, headers, method.getServerCallHandler()));
         });
   }

@@ -41,7 +41,7 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
   }
 
   @Override
-  public boolean isGone() {
+  public boolean isClosed() {
     return gone;
   }
 
@@ -60,7 +60,7 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
   }
 
   @Override
-  public void cutOff() {
+  public void abort() {
     stream.reset();
   }
 }

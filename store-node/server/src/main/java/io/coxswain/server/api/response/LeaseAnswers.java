@@ -40,15 +40,15 @@ public final class LeaseAnswers {
   }
 
   /// The ids of all leases.
-  public CompletableFuture<LeaseLeasesResponse> all(ChunkedCall<?, ?> call) {
-    return answers.within(
+  public CompletableFuture<LeaseLeasesResponse> listLeases(ChunkedCall<?, ?> call) {
+    return answers.buildWithinBudget(
         (long) BUILT_LEASE_BYTES * leases.count(),
         call,
         () -> {
-          LeaseLeasesResponse.Builder answer =
+          LeaseLeasesResponse.Builder response =
               LeaseLeasesResponse.newBuilder().setHeader(headers.now());
-          leases.list().forEach(id -> answer.addLeases(LeaseStatus.newBuilder().setID(id)));
-          return CompletableFuture.completedFuture(answer.build());
+          leases.list().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+          return CompletableFuture.completedFuture(response.build());
         });
   }
 
@@ -59,26 +59,26 @@ public final class LeaseAnswers {
     var loop = loops.current();
     long bytes = keys(request).stream().mapToLong(key -> (long) key.size() + BUILT_KEY_BYTES).sum();
     if (bytes > budget.large().bytesMax()) {
-      return CompletableFuture.failedFuture(TooLarge.LEASE_KEYS.refusal());
+      return CompletableFuture.failedFuture(TooLarge.LEASE_KEYS.toException());
     }
-    return answers.within(
+    return answers.buildWithinBudget(
         bytes,
         call,
         () ->
             RequestFailed.attempt(() -> leases.timeToLive(request.getID()))
-                .thenApplyAsync(found -> answer(request, found), loop));
+                .thenApplyAsync(found -> buildResponse(request, found), loop));
   }
 
-  private LeaseTimeToLiveResponse answer(
+  private LeaseTimeToLiveResponse buildResponse(
       LeaseTimeToLiveRequest request, Optional<TimeToLive> found) {
-    LeaseTimeToLiveResponse.Builder answer =
+    LeaseTimeToLiveResponse.Builder response =
         LeaseTimeToLiveResponse.newBuilder()
             .setHeader(headers.now())
             .setID(request.getID())
             .setTTL(found.map(TimeToLive::remainingSeconds).orElse(NO_SUCH_LEASE_TTL));
     found.ifPresent(
-        lease -> answer.setGrantedTTL(lease.grantedSeconds()).addAllKeys(keys(request)));
-    return answer.build();
+        lease -> response.setGrantedTTL(lease.grantedSeconds()).addAllKeys(keys(request)));
+    return response.build();
   }
 
   private List<ByteString> keys(LeaseTimeToLiveRequest request) {

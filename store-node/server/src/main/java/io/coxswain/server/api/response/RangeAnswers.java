@@ -37,87 +37,89 @@ public final class RangeAnswers {
   /// Reads a small range, or prepares a large one to be sent in chunks.
   ///
   /// @param request a validated request whose ReadIndex wait, if any, is over
-  public CompletableFuture<RangeResult> answer(RangeRequest request, ChunkedCall<?, ?> call) {
-    RangeQuery query = RangeTranslation.query(request);
+  public CompletableFuture<RangeResult> read(RangeRequest request, ChunkedCall<?, ?> call) {
+    RangeQuery query = RangeTranslation.toQuery(request);
     if (request.getRangeEnd().isEmpty()) {
-      return withinBudget(query, call);
+      return readWithinBudget(query, call);
     }
     if (!budget.small().isFull(call.origin().holder())) {
       try {
-        return whole(query, QUICK, call);
+        return readWhole(query, QUICK, call);
       } catch (KvReads.AnswerTooLarge _) {
         // Fall through and read the range as background work.
       }
     }
     return CompletableFuture.completedFuture(query)
         .thenComposeAsync(
-            same -> withinBudget(same, call), loops.background(call.origin().holder()));
+            same -> readWithinBudget(same, call), loops.background(call.origin().holder()));
   }
 
-  private CompletableFuture<RangeResult> withinBudget(RangeQuery query, ChunkedCall<?, ?> call) {
+  private CompletableFuture<RangeResult> readWithinBudget(
+      RangeQuery query, ChunkedCall<?, ?> call) {
     if (!budget.small().isFull(call.origin().holder())) {
-      return small(query, call);
+      return readWholeOrChunked(query, call);
     }
     // Reserve the maximum, because the size is unknown until the response is built.
     return budget
         .small()
-        .take(AnswerBudget.SMALL_BYTES_MAX, false, call)
+        .reserve(AnswerBudget.SMALL_BYTES_MAX, false, call)
         .thenComposeAsync(
-            turn -> {
+            grant -> {
               try {
-                return small(query, call);
+                return readWholeOrChunked(query, call);
               } finally {
-                turn.release();
+                grant.release();
               }
             },
             loops.background(call.origin().holder()));
   }
 
-  private CompletableFuture<RangeResult> small(RangeQuery query, ChunkedCall<?, ?> call) {
+  private CompletableFuture<RangeResult> readWholeOrChunked(
+      RangeQuery query, ChunkedCall<?, ?> call) {
     try {
-      return whole(query, SMALL, call);
+      return readWhole(query, SMALL, call);
     } catch (KvReads.AnswerTooLarge _) {
-      return inPieces(query, call);
+      return prepareChunked(query, call);
     }
   }
 
   /// @throws KvReads.AnswerTooLarge if the range costs more than `max`
-  private CompletableFuture<RangeResult> whole(
+  private CompletableFuture<RangeResult> readWhole(
       RangeQuery query, ReadCost max, ChunkedCall<?, ?> call) {
     RangeAnswer found = kv.range(query, max);
-    RangeResponse response = RangeTranslation.response(found, headers.at(found.revision()));
+    RangeResponse response = RangeTranslation.toResponse(found, headers.at(found.revision()));
     int bytes = response.getSerializedSize();
     if (bytes > AnswerBudget.TINY_BYTES_MAX) {
-      call.whenEnded(budget.small().takeNow(bytes, call)::release);
+      call.whenEnded(budget.small().reserveNow(bytes, call)::release);
     }
     return CompletableFuture.completedFuture(new RangeResult.Whole(response));
   }
 
-  private CompletableFuture<RangeResult> inPieces(RangeQuery query, ChunkedCall<?, ?> call) {
+  private CompletableFuture<RangeResult> prepareChunked(RangeQuery query, ChunkedCall<?, ?> call) {
     Executor loop = loops.background(call.origin().holder());
     return budget
         .large()
-        .take(RangePieces.PIECE_BYTES, false, call)
+        .reserve(RangePieces.CHUNK_BYTES, false, call)
         .thenComposeAsync(
-            turn -> {
-              call.whenEnded(turn::release);
-              turn.building();
+            grant -> {
+              call.whenEnded(grant::release);
+              grant.markBuilding();
               RangeScan scan = kv.scan(query, budget.large().bytesMax() / 4);
               call.whenEnded(scan::close);
               return SteppedScan.prepare(scan, loop)
-                  .thenApply(prepared -> chunked(prepared, turn, call, loop));
+                  .thenApply(prepared -> chunkedResult(prepared, grant, call, loop));
             },
             loop);
   }
 
-  private RangeResult chunked(
-      RangeScan prepared, AnswerBudget.Grant turn, ChunkedCall<?, ?> call, Executor loop) {
+  private RangeResult chunkedResult(
+      RangeScan prepared, AnswerBudget.Grant grant, ChunkedCall<?, ?> call, Executor loop) {
     var header = headers.at(prepared.summary().revision());
-    RangePieces pieces = new RangePieces(prepared, header, turn, loop);
-    call.whenEnded(pieces::end);
-    if (pieces.messageBytes() > Integer.MAX_VALUE || !call.canSendChunks()) {
-      throw TooLarge.MESSAGE.refusal();
+    RangePieces chunks = new RangePieces(prepared, header, grant, loop);
+    call.whenEnded(chunks::end);
+    if (chunks.messageBytes() > Integer.MAX_VALUE || !call.canSendChunks()) {
+      throw TooLarge.MESSAGE.toException();
     }
-    return new RangeResult.Chunked(call, pieces);
+    return new RangeResult.Chunked(call, chunks);
   }
 }

@@ -30,7 +30,7 @@ public final class RangeChunks {
 
   private final KvReads kv;
   private final RangeRequest request;
-  private final Runnable allowed;
+  private final Runnable authorize;
   private final LongFunction<ResponseHeader> header;
   private final AnswerBudget budget;
   private final Replies replies;
@@ -53,12 +53,12 @@ public final class RangeChunks {
   private boolean done;
 
   /// @param request a validated request
-  /// @param allowed throws if the caller may not read the range
+  /// @param authorize throws if the caller may not read the range
   /// @param call the call that underlies `client`
   public RangeChunks(
       KvReads kv,
       RangeRequest request,
-      Runnable allowed,
+      Runnable authorize,
       LongFunction<ResponseHeader> header,
       AnswerBudget budget,
       Replies replies,
@@ -66,7 +66,7 @@ public final class RangeChunks {
       ServerCallStreamObserver<RangeStreamResponse> client) {
     this.kv = kv;
     this.request = request;
-    this.allowed = allowed;
+    this.authorize = authorize;
     this.header = header;
     this.budget = budget;
     this.replies = replies;
@@ -89,18 +89,18 @@ public final class RangeChunks {
   private void scan(RangeRequest wanted) {
     boolean sorted = wanted.getSortTarget() != RangeRequest.SortTarget.KEY;
     try {
-      allowed.run(); // Authorize first, because the scan's errors reveal which revisions exist.
-      RangeScan begun = kv.scan(RangeTranslation.query(wanted), sorted ? SORTED_BYTES_MAX : 0);
+      authorize.run(); // Authorize first, because the scan's errors reveal which revisions exist.
+      RangeScan begun = kv.scan(RangeTranslation.toQuery(wanted), sorted ? SORTED_BYTES_MAX : 0);
       call.whenEnded(begun::close);
-      allowed.run(); // Authorize again, after the scan has fixed its revision.
-      replies.onLoop(
+      authorize.run(); // Authorize again, after the scan has fixed its revision.
+      replies.whenCompleteOnLoop(
           SteppedScan.prepare(begun, replies.loops().background(call.origin().holder())),
           (found, failure) -> {
             if (sorted && failure instanceof RequestFailed && !done) {
               // SteppedScan rejects only a range that is too large to sort.
               scan(wanted.toBuilder().clearSortTarget().build());
             } else {
-              prepared(found, failure);
+              onPrepared(found, failure);
             }
           });
     } catch (RuntimeException unreadable) {
@@ -108,7 +108,7 @@ public final class RangeChunks {
     }
   }
 
-  private void prepared(@Nullable RangeScan found, @Nullable Throwable failure) {
+  private void onPrepared(@Nullable RangeScan found, @Nullable Throwable failure) {
     if (found == null) {
       fail(Objects.requireNonNull(failure));
       return;
@@ -135,18 +135,18 @@ public final class RangeChunks {
   private void sendWhenReady() {
     if (scan != null && !done && !waiting && client.isReady()) {
       release();
-      CompletableFuture<AnswerBudget.Grant> turn =
+      CompletableFuture<AnswerBudget.Grant> reservation =
           budget
               .queueFor(scan.summary().messageBytes())
-              .take(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
+              .reserve(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
       waiting = true;
       Executor steps =
-          lastBytes == 0 && turn.isDone()
+          lastBytes == 0 && reservation.isDone()
               ? Runnable::run
               : replies.loops().background(call.origin().holder());
-      var _ = turn.thenAccept(AnswerBudget.Grant::building);
+      var _ = reservation.thenAccept(AnswerBudget.Grant::markBuilding);
       var _ =
-          turn.whenCompleteAsync(
+          reservation.whenCompleteAsync(
               (granted, refused) -> {
                 if (granted != null) {
                   sendNext(granted);
@@ -169,7 +169,7 @@ public final class RangeChunks {
     try {
       RangeResponse.Builder chunk = nextChunk(scan);
       granted.resize(lastBytes);
-      granted.step(0);
+      granted.recordProgress(0);
       if (bytesLeft == 0) {
         sendLast(chunk, scan.summary());
       } else {
@@ -193,9 +193,12 @@ public final class RangeChunks {
     return chunk;
   }
 
-  private void sendLast(RangeResponse.Builder chunk, RangeScan.Summary known) {
+  private void sendLast(RangeResponse.Builder chunk, RangeScan.Summary summary) {
     done = true;
-    chunk.setHeader(header.apply(known.revision())).setMore(known.more()).setCount(known.count());
+    chunk
+        .setHeader(header.apply(summary.revision()))
+        .setMore(summary.more())
+        .setCount(summary.count());
     client.onNext(RangeStreamResponse.newBuilder().setRangeResponse(chunk).build());
     client.onCompleted();
   }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// other large responses.
 final class RangePieces implements ChunkedCall.Pieces {
   /// A chunk ends with the key that brings it to this size.
-  static final int PIECE_BYTES = 256 << 10;
+  static final int CHUNK_BYTES = 256 << 10;
 
   /// Covers gRPC's prefix, the header's tag and length, `more` and `count`.
   private static final int FRAMING_BYTES_MAX = 32;
@@ -51,13 +51,13 @@ final class RangePieces implements ChunkedCall.Pieces {
     this.header = header;
     this.grant = grant;
     this.loop = loop;
-    RangeScan.Summary known = scan.summary();
-    this.keyValueBytesLeft = known.messageBytes();
+    RangeScan.Summary summary = scan.summary();
+    this.keyValueBytesLeft = summary.messageBytes();
     this.messageBytes =
         computeMessageSize(RangeResponse.HEADER_FIELD_NUMBER, header)
-            + known.messageBytes()
-            + computeBoolSize(RangeResponse.MORE_FIELD_NUMBER, known.more())
-            + computeInt64Size(RangeResponse.COUNT_FIELD_NUMBER, known.count());
+            + summary.messageBytes()
+            + computeBoolSize(RangeResponse.MORE_FIELD_NUMBER, summary.more())
+            + computeInt64Size(RangeResponse.COUNT_FIELD_NUMBER, summary.count());
   }
 
   /// Releases the scan and the memory. Called when the call ends.
@@ -75,87 +75,88 @@ final class RangePieces implements ChunkedCall.Pieces {
   /// Starts sending in a later task, because gRPC has queued the headers on the same event loop and
   /// the first chunk must follow them.
   @Override
-  public void send(ChunkSink outlet, ChunkSink.Sent over) {
+  public void send(ChunkSink sink, ChunkSink.Sent onDone) {
     loop.execute(() -> {
       if (ended) {
-        over.done(false);
+        onDone.done(false);
       } else {
-        sendNext(outlet, over);
+        sendNext(sink, onDone);
       }
     });
   }
 
-  private void sendNext(ChunkSink outlet, ChunkSink.Sent over) {
-    AnswerBudget.Grant present = grant;
-    ByteString piece;
+  private void sendNext(ChunkSink sink, ChunkSink.Sent onDone) {
+    AnswerBudget.Grant current = grant;
+    ByteString chunk;
     try {
-      piece = nextPiece();
+      chunk = nextChunk();
     } catch (RuntimeException failed) {
       if (failed instanceof RangeScan.StateReplaced) {
         LOG.atWarn()
             .addKeyValue("reason", failed.getMessage())
             .log("a large range response was aborted");
       } else {
-        Faults.logUnforeseen(failed);
+        Faults.logUnexpected(failed);
       }
-      present.release();
-      over.done(false);
+      current.release();
+      onDone.done(false);
       return;
     }
-    lastBytes = Math.max(piece.size(), PIECE_BYTES);
-    present.resize(piece.size());
-    sendSlices(piece, present, outlet, over);
+    lastBytes = Math.max(chunk.size(), CHUNK_BYTES);
+    current.resize(chunk.size());
+    sendSlices(chunk, current, sink, onDone);
   }
 
   private void sendSlices(
-      ByteString rest, AnswerBudget.Grant present, ChunkSink outlet, ChunkSink.Sent over) {
-    int length = Math.min(rest.size(), outlet.sliceBytesMax());
-    present.step(length);
-    outlet.send(
+      ByteString rest, AnswerBudget.Grant current, ChunkSink sink, ChunkSink.Sent onDone) {
+    int length = Math.min(rest.size(), sink.sliceBytesMax());
+    current.recordProgress(length);
+    sink.send(
         rest.substring(0, length),
         new ChunkSink.Sent() {
           @Override
           public void progress(long next) {
-            present.step(next);
+            current.recordProgress(next);
           }
 
           @Override
           public void done(boolean success) {
             if (success && length < rest.size()) {
-              sendSlices(rest.substring(length), present, outlet, over);
+              sendSlices(rest.substring(length), current, sink, onDone);
               return;
             }
-            present.release();
+            current.release();
             if (!success || ended || keyValueBytesLeft == 0) {
-              over.done(success);
+              onDone.done(success);
             } else {
-              waitForTurn(present, outlet, over);
+              reserveAndSendNext(current, sink, onDone);
             }
           }
         });
   }
 
-  private void waitForTurn(AnswerBudget.Grant before, ChunkSink outlet, ChunkSink.Sent over) {
+  private void reserveAndSendNext(
+      AnswerBudget.Grant before, ChunkSink sink, ChunkSink.Sent onDone) {
     var _ =
         before
-            .another(lastBytes) // The next chunk will be about the same size.
+            .reserveNext(lastBytes) // The next chunk will be about the same size.
             .thenAccept(next -> {
-              next.building(); // Waiting for the event loop does not count as a client stall.
+              next.markBuilding(); // Waiting for the event loop does not count as a client stall.
               loop.execute(() -> {
                 grant = next;
                 if (ended) {
                   next.release();
                 } else {
-                  sendNext(outlet, over);
+                  sendNext(sink, onDone);
                 }
               });
             });
   }
 
-  private ByteString nextPiece() {
+  private ByteString nextChunk() {
     List<KeyValue> keys = new ArrayList<>();
     int length = 0;
-    while (keyValueBytesLeft > 0 && length < PIECE_BYTES) {
+    while (keyValueBytesLeft > 0 && length < CHUNK_BYTES) {
       keys.add(next());
       int size = computeMessageSize(RangeResponse.KVS_FIELD_NUMBER, keys.getLast());
       length += size;
@@ -174,9 +175,9 @@ final class RangePieces implements ChunkedCall.Pieces {
         out.writeMessage(RangeResponse.KVS_FIELD_NUMBER, each);
       }
       if (keyValueBytesLeft == 0) {
-        RangeScan.Summary known = scan.summary();
-        out.writeBool(RangeResponse.MORE_FIELD_NUMBER, known.more());
-        out.writeInt64(RangeResponse.COUNT_FIELD_NUMBER, known.count());
+        RangeScan.Summary summary = scan.summary();
+        out.writeBool(RangeResponse.MORE_FIELD_NUMBER, summary.more());
+        out.writeInt64(RangeResponse.COUNT_FIELD_NUMBER, summary.count());
       }
 
     } catch (IOException impossible) {

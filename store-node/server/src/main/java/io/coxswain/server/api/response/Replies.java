@@ -35,18 +35,18 @@ public final class Replies {
     ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) client;
     // Without a cancel handler, responding to a cancelled call throws.
     call.setOnCancelHandler(() -> {});
-    onLoop(
+    whenCompleteOnLoop(
         future,
         (value, failure) -> finish(call, value, failure, translate, StreamObserver::onNext));
   }
 
-  /// Waits for `readable`, and then responds with the result of `answer`. `answer` is called on the
+  /// Waits for `readable`, and then responds with the result of `response`. `response` is called on the
   /// caller's event loop and must not throw.
   public <R> void reply(
       StreamObserver<R> client,
       CompletableFuture<Void> readable,
-      Supplier<CompletableFuture<R>> answer) {
-    reply(client, readable, answer, StreamObserver::onNext);
+      Supplier<CompletableFuture<R>> response) {
+    reply(client, readable, response, StreamObserver::onNext);
   }
 
   /// Waits for `readable`, and then responds with a result that is not itself a gRPC message.
@@ -55,33 +55,32 @@ public final class Replies {
   public <A, R> void reply(
       StreamObserver<R> client,
       CompletableFuture<Void> readable,
-      Supplier<CompletableFuture<A>> answer,
+      Supplier<CompletableFuture<A>> response,
       BiConsumer<StreamObserver<R>, A> send) {
     ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) client;
     call.setOnCancelHandler(() -> {});
-    onLoop(
+    whenCompleteOnLoop(
         readable,
         (_, failure) -> {
-          CompletableFuture<A> answered =
-              failure == null ? answer.get() : CompletableFuture.failedFuture(failure);
-          onLoop(
-              answered,
-              (value, failed) -> finish(call, value, failed, Function.<A>identity(), send));
+          CompletableFuture<A> result =
+              failure == null ? response.get() : CompletableFuture.failedFuture(failure);
+          whenCompleteOnLoop(
+              result, (value, failed) -> finish(call, value, failed, Function.<A>identity(), send));
         });
   }
 
   /// Passes the future's outcome to a callback on the current event loop, immediately if the future
   /// is done.
-  public <A> void onLoop(CompletableFuture<A> future, Outcome<? super A> outcome) {
+  public <A> void whenCompleteOnLoop(CompletableFuture<A> future, Outcome<? super A> outcome) {
     if (future.isDone()) {
-      var _ = future.whenComplete(outcome::take);
+      var _ = future.whenComplete(outcome::accept);
       return;
     }
     Executor loop = loops.current();
     var _ =
         future.whenComplete((value, failure) -> {
           try {
-            loop.execute(() -> outcome.take(value, failure));
+            loop.execute(() -> outcome.accept(value, failure));
           } catch (RejectedExecutionException closing) {
             LOG.debug("dropped a response because the client's event loop has closed", closing);
           }
@@ -91,7 +90,7 @@ public final class Replies {
   /// Receives a future's value or its failure. Both are null if a `Void` future succeeds.
   @FunctionalInterface
   public interface Outcome<A> {
-    void take(@Nullable A value, @Nullable Throwable failure);
+    void accept(@Nullable A value, @Nullable Throwable failure);
   }
 
   @SuppressWarnings("NullAway") // Void futures carry null; their translations ignore it
@@ -104,18 +103,18 @@ public final class Replies {
     if (call.isCancelled()) {
       return;
     }
-    M answer;
+    M response;
     try {
       if (failure != null) {
         call.onError(Faults.toStatus(failure).asRuntimeException());
         return;
       }
-      answer = translate.apply(value);
+      response = translate.apply(value);
     } catch (RuntimeException refused) {
       call.onError(Faults.toStatus(refused).asRuntimeException());
       return;
     }
-    send.accept(call, answer);
+    send.accept(call, response);
     call.onCompleted();
   }
 }

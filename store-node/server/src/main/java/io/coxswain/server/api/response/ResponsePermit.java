@@ -5,7 +5,7 @@ public interface ResponsePermit {
 
   /// Records that the client has read the previous write, and that a write of `bytes` follows. A
   /// response that makes no progress for too long is aborted.
-  void step(long bytes);
+  void recordProgress(long bytes);
 
   /// Releases the memory after the client has read the response or disconnected. Idempotent.
   void release();

@@ -30,7 +30,7 @@ final class SteppedScan {
     } catch (RuntimeException failed) {
       scan.close();
       prepared.completeExceptionally(
-          failed instanceof KvReads.AnswerTooLarge ? TooLarge.SORTED_RANGE.refusal() : failed);
+          failed instanceof KvReads.AnswerTooLarge ? TooLarge.SORTED_RANGE.toException() : failed);
     }
   }
 }

@@ -25,7 +25,7 @@ enum TooLarge {
     this.advice = advice;
   }
 
-  RequestFailed refusal() {
-    return RequestFailed.advising(WireError.REQUEST_TOO_LARGE, advice);
+  RequestFailed toException() {
+    return RequestFailed.withAdvice(WireError.REQUEST_TOO_LARGE, advice);
   }
 }

@@ -39,13 +39,13 @@ public final class TxnAnswers {
     return reserve(bytes, call)
         .thenApply(permit -> {
           TxnResponse response = execute(request);
-          permit.step(0);
+          permit.recordProgress(0);
           return response;
         });
   }
 
   private TxnResponse execute(TxnRequest request) {
-    TxnResponse response = ReadOnlyTxn.answer(kv, request);
+    TxnResponse response = ReadOnlyTxn.execute(kv, request);
     return response.toBuilder().setHeader(headers.at(response.getHeader().getRevision())).build();
   }
 
@@ -54,24 +54,24 @@ public final class TxnAnswers {
   /// @param spentNanos the part of its time limit that authorization takes
   /// @throws io.coxswain.server.contract.RequestFailed if the response can never fit
   public long responseBytes(TxnRequest request, long spentNanos) {
-    return estimate(() -> cost.answerBytes(request, spentNanos));
+    return estimate(() -> cost.responseBytes(request, spentNanos));
   }
 
   /// Estimates the size of the previous value that a put returns.
   public long responseBytes(PutRequest request) {
-    return request.getPrevKv() ? estimate(() -> cost.answerBytes(request)) : 0;
+    return request.getPrevKv() ? estimate(() -> cost.responseBytes(request)) : 0;
   }
 
   /// Estimates the size of the previous values that a deletion returns.
   public long responseBytes(DeleteRangeRequest request) {
-    return request.getPrevKv() ? estimate(() -> cost.answerBytes(request)) : 0;
+    return request.getPrevKv() ? estimate(() -> cost.responseBytes(request)) : 0;
   }
 
   private static long estimate(LongSupplier bytes) {
     try {
       return bytes.getAsLong();
     } catch (KvReads.AnswerTooLarge _) {
-      throw TooLarge.TXN.refusal();
+      throw TooLarge.TXN.toException();
     }
   }
 
@@ -84,11 +84,11 @@ public final class TxnAnswers {
   public CompletableFuture<ResponsePermit> reserve(long bytes, ChunkedCall<?, ?> call) {
     return budget
         .queueFor(bytes)
-        .take(bytes, false, call)
+        .reserve(bytes, false, call)
         .thenApplyAsync(
             grant -> {
               call.whenEnded(grant::release);
-              grant.building();
+              grant.markBuilding();
               return grant;
             },
             loops.background(call.origin().holder()));

@@ -33,9 +33,9 @@ final class TxnCost {
   ///
   /// @param spentNanos the part of the time limit that authorization takes
   /// @throws KvReads.AnswerTooLarge if the transaction exceeds the memory or time limit
-  long answerBytes(TxnRequest txn, long spentNanos) {
+  long responseBytes(TxnRequest txn, long spentNanos) {
     ReadCost left = max.minus(new ReadCost(0, spentNanos));
-    new Comparing(left.nanos()).all(txn);
+    new Comparing(left.nanos()).chargeAll(txn);
     try {
       ReadCost small =
           new ReadCost(Math.min(max.bytes(), AnswerBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
@@ -46,12 +46,12 @@ final class TxnCost {
   }
 
   /// Estimates the size of the previous value that a put returns.
-  long answerBytes(PutRequest put) {
+  long responseBytes(PutRequest put) {
     return new Reading(true, max).bytesOf(reading -> reading.add(put));
   }
 
   /// Estimates the size of the previous values that a delete returns.
-  long answerBytes(DeleteRangeRequest delete) {
+  long responseBytes(DeleteRangeRequest delete) {
     return new Reading(true, max).bytesOf(reading -> reading.add(delete));
   }
 
@@ -64,21 +64,21 @@ final class TxnCost {
       nanosLeft = nanosMax;
     }
 
-    void all(TxnRequest txn) {
+    void chargeAll(TxnRequest txn) {
       for (Compare compare : txn.getCompareList()) {
-        nanosLeft -= Comparison.nanos(kv, compare, nanosLeft);
+        nanosLeft -= Comparison.estimateNanos(kv, compare, nanosLeft);
         if (nanosLeft < 0) {
           throw new KvReads.AnswerTooLarge();
         }
       }
-      nested(txn.getSuccessList());
-      nested(txn.getFailureList());
+      chargeNested(txn.getSuccessList());
+      chargeNested(txn.getFailureList());
     }
 
-    private void nested(List<RequestOp> branch) {
+    private void chargeNested(List<RequestOp> branch) {
       for (RequestOp operation : branch) {
         if (operation.hasRequestTxn()) {
-          all(operation.getRequestTxn());
+          chargeAll(operation.getRequestTxn());
         }
       }
     }
@@ -104,7 +104,7 @@ final class TxnCost {
       boolean succeeds =
           !allBranches
               && txn.getCompareList().stream()
-                  .allMatch(compare -> Comparison.holds(kv::visit, 0, compare));
+                  .allMatch(compare -> Comparison.evaluate(kv::visit, 0, compare));
       if (allBranches || succeeds) {
         txn.getSuccessList().forEach(this::add);
       }
@@ -115,7 +115,7 @@ final class TxnCost {
 
     private void add(RequestOp operation) {
       switch (operation.getRequestCase()) {
-        case REQUEST_RANGE -> add(RangeTranslation.query(operation.getRequestRange()));
+        case REQUEST_RANGE -> add(RangeTranslation.toQuery(operation.getRequestRange()));
         case REQUEST_PUT -> add(operation.getRequestPut());
         case REQUEST_DELETE_RANGE -> add(operation.getRequestDeleteRange());
         case REQUEST_TXN -> add(operation.getRequestTxn());

@@ -21,25 +21,25 @@ public final class WholeAnswers {
   ///
   /// @param bytes the memory to reserve while building; a request above the pool's capacity waits
   ///     until the pool is empty
-  public <R extends MessageLite> CompletableFuture<R> within(
-      long bytes, ChunkedCall<?, ?> call, Supplier<CompletableFuture<R>> answer) {
+  public <R extends MessageLite> CompletableFuture<R> buildWithinBudget(
+      long bytes, ChunkedCall<?, ?> call, Supplier<CompletableFuture<R>> response) {
     if (bytes <= AnswerBudget.TINY_BYTES_MAX) {
-      return answer.get();
+      return response.get();
     }
     return budget
         .queueFor(bytes)
-        .take(bytes, false, call)
+        .reserve(bytes, false, call)
         .thenComposeAsync(
-            turn -> {
-              call.whenEnded(turn::release);
+            grant -> {
+              call.whenEnded(grant::release);
               if (call.hasEnded()) {
                 // The grant has already been released.
                 return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
               }
-              return answer
+              return response
                   .get()
                   .thenApply(built -> {
-                    turn.resize(built.getSerializedSize());
+                    grant.resize(built.getSerializedSize());
                     return built;
                   });
             },

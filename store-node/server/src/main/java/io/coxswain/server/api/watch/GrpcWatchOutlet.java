@@ -49,7 +49,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
 
   @Override
   public boolean isReady() {
-    return unread.areFew();
+    return unread.canSendMore();
   }
 
   @Override
@@ -67,17 +67,17 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     WatchResponse message = toWire(notice, headers);
     boolean packed = call != null && call.wouldPack(message);
     client.onNext(message);
-    unread.sent(message.getSerializedSize(), packed);
+    unread.recordSent(message.getSerializedSize(), packed);
   }
 
-  private void sendLarge(Notice.Events notice, WatchCall<?, ?> past) {
-    WatchResponse own =
+  private void sendLarge(Notice.Events notice, WatchCall<?, ?> watchCall) {
+    WatchResponse envelope =
         toWire(
             new Notice.Events(notice.watchId(), notice.revision(), List.of(), notice.fragment()),
             headers);
     List<SharedEvent> events = notice.events().stream().map(sharedEvents::of).toList();
-    past.sendLarge(own, events);
-    unread.sent(events);
+    watchCall.sendLarge(envelope, events);
+    unread.recordSent(events);
   }
 
   @Override
@@ -101,15 +101,15 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   }
 
   @Override
-  public void cutOff() {
-    unread.cutOff();
+  public void abort() {
+    unread.resetStream();
   }
 
   /// Records that the client has read everything that was sent.
   ///
   /// @return whether the hub is waiting for the stream to become ready
-  boolean taken() {
-    return unread.taken();
+  boolean onDrained() {
+    return unread.onDrained();
   }
 
   /// Ends the stream with an error; later notices are dropped.
@@ -117,17 +117,17 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     if (!closed) {
       closed = true;
       client.onError(Faults.toStatus(failure).asRuntimeException());
-      if (!unread.areFew()) {
-        unread.cutOff(); // A stalled client would not read the error either.
+      if (!unread.canSendMore()) {
+        unread.resetStream(); // A stalled client would not read the error either.
       }
-      unread.taken();
+      unread.onDrained();
     }
   }
 
   /// Drops later notices and releases the stream's memory. Called when the call has ended.
   synchronized void close() {
     closed = true;
-    unread.taken();
+    unread.onDrained();
   }
 
   static WatchResponse toWire(Notice notice, Headers headers) {

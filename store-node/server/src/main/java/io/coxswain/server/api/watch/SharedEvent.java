@@ -17,7 +17,7 @@ public final class SharedEvent {
   private static final int LARGE_BYTES = 32 * 1024;
 
   private final ByteString bytes;
-  private final AtomicInteger holders = new AtomicInteger();
+  private final AtomicInteger references = new AtomicInteger();
 
   private SharedEvent(Event event) {
     bytes =
@@ -33,17 +33,17 @@ public final class SharedEvent {
     return bytes;
   }
 
-  /// Adds a reference, which [#letGo(Ledger)] drops. The first reference charges the event to
+  /// Adds a reference, which [#release(Ledger)] drops. The first reference charges the event to
   /// [Share#WATCHES].
-  void hold(Ledger memory) {
-    if (holders.getAndIncrement() == 0) {
-      memory.take(Share.WATCHES, memory.plan().onHeap(bytes.size()));
+  void retain(Ledger memory) {
+    if (references.getAndIncrement() == 0) {
+      memory.reserve(Share.WATCHES, memory.plan().heapFootprint(bytes.size()));
     }
   }
 
-  void letGo(Ledger memory) {
-    if (holders.decrementAndGet() == 0) {
-      memory.giveBack(Share.WATCHES, memory.plan().onHeap(bytes.size()));
+  void release(Ledger memory) {
+    if (references.decrementAndGet() == 0) {
+      memory.release(Share.WATCHES, memory.plan().heapFootprint(bytes.size()));
     }
   }
 

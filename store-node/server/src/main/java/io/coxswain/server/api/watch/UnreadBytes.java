@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// flow-control window is closed.
 public final class UnreadBytes {
   /// Once this many bytes are unread, the client is sent nothing until it has read them all.
-  private static final long FEW = 32 * 1024;
+  private static final long UNREAD_BYTES_MAX = 32 * 1024;
 
   private static final int BUFFER_BYTES = 4096;
 
@@ -55,13 +55,13 @@ public final class UnreadBytes {
     client.setOnReadyThreshold(1);
   }
 
-  /// Whether more may be sent. If not, the next [#taken()] returns true.
-  boolean areFew() {
+  /// Whether more may be sent. If not, the next [#onDrained()] returns true.
+  boolean canSendMore() {
     if (client.isReady()) {
       return true;
     }
     long waiting = bytes.get();
-    if (0 < waiting && waiting < FEW && large.isEmpty()) {
+    if (0 < waiting && waiting < UNREAD_BYTES_MAX && large.isEmpty()) {
       return true;
     }
     awaited = true;
@@ -70,37 +70,37 @@ public final class UnreadBytes {
 
   /// Charges for a message. Call it after passing the message to gRPC, so that the drain either is
   /// seen here or is reported later.
-  void sent(int messageBytes, boolean packed) {
-    book(
+  void recordSent(int messageBytes, boolean packed) {
+    charge(
         packed
             ? messageBytes + PACKED_BYTES
             : Math.ceilDiv(messageBytes + 1L, BUFFER_BYTES) * BUFFER_BYTES);
   }
 
   /// Charges for a message with large events, after it has been sent.
-  void sent(List<SharedEvent> events) {
-    events.forEach(event -> event.hold(memory));
+  void recordSent(List<SharedEvent> events) {
+    events.forEach(event -> event.retain(memory));
     large.addAll(events);
-    memory.take(Share.WATCHES, FEW);
-    socketBytes.addAndGet(FEW);
-    book(WAITING_BYTES);
+    memory.reserve(Share.WATCHES, UNREAD_BYTES_MAX);
+    socketBytes.addAndGet(UNREAD_BYTES_MAX);
+    charge(WAITING_BYTES);
   }
 
-  private void book(long booked) {
-    memory.take(Share.WATCHES, booked);
-    if (bytes.getAndAdd(booked) == 0) {
+  private void charge(long cost) {
+    memory.reserve(Share.WATCHES, cost);
+    if (bytes.getAndAdd(cost) == 0) {
       sinceNanos = clock.nanoTime();
     }
     if (client.isReady()) {
-      giveBack();
+      releaseAll();
     }
   }
 
   /// Releases all charges, because the stream has drained or ended.
   ///
   /// @return whether a sender is waiting for the stream to become ready
-  boolean taken() {
-    giveBack();
+  boolean onDrained() {
+    releaseAll();
     boolean wanted = awaited;
     awaited = false;
     return wanted;
@@ -109,8 +109,8 @@ public final class UnreadBytes {
   /// Returns how long data has been unread. It is called under memory pressure, so it also releases
   /// the charge for socket buffers that are not in use.
   long waitingNanos() {
-    if (call != null && call.waitsForItsClient()) {
-      memory.giveBack(Share.WATCHES, socketBytes.getAndSet(0));
+    if (call != null && call.isBlockedByFlowControl()) {
+      memory.release(Share.WATCHES, socketBytes.getAndSet(0));
     }
     return bytes.get() == 0 ? 0 : clock.nanoTime() - sinceNanos;
   }
@@ -123,16 +123,16 @@ public final class UnreadBytes {
     return sum;
   }
 
-  void cutOff() {
+  void resetStream() {
     if (call != null) {
       call.reset();
     }
   }
 
-  private void giveBack() {
+  private void releaseAll() {
     for (SharedEvent next = large.poll(); next != null; next = large.poll()) {
-      next.letGo(memory);
+      next.release(memory);
     }
-    memory.giveBack(Share.WATCHES, bytes.getAndSet(0) + socketBytes.getAndSet(0));
+    memory.release(Share.WATCHES, bytes.getAndSet(0) + socketBytes.getAndSet(0));
   }
 }

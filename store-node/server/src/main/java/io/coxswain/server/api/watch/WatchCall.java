@@ -40,7 +40,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Messages below this size may be packed into one write.
   private static final int SMALL_BYTES = 4096;
 
-  private final ChunkSink outlet;
+  private final ChunkSink sink;
   private final Executor loop;
   private final LongConsumer sentBytes;
   private final boolean fromGoClient;
@@ -51,7 +51,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final Queue<ByteString> waiting = new ArrayDeque<>();
 
   /// The number of incomplete writes that bypassed gRPC.
-  private int leaving;
+  private int writesInFlight;
 
   /// Whether the first message was sent. It must go through gRPC so that it follows the headers.
   private boolean begun;
@@ -61,12 +61,12 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private WatchCall(
       ServerCall<Q, R> call,
       Metadata headers,
-      ChunkSink outlet,
+      ChunkSink sink,
       Executor loop,
       LongConsumer sentBytes) {
     super(call);
     this.fromGoClient = headers.containsKey(RawHeader.CLIENT_API_VERSION);
-    this.outlet = outlet;
+    this.sink = sink;
     this.loop = loop;
     this.sentBytes = sentBytes;
   }
@@ -80,14 +80,14 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
       @Override
       public <Q, R> ServerCall.Listener<Q> interceptCall(
           ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        ChunkSink outlet = ChunkSink.OPENING.get();
+        ChunkSink sink = ChunkSink.OPENING.get();
         Context held = Context.current().withValue(HOLDER, ChunkSink.openingOrigin().holder());
-        if (outlet == null) {
+        if (sink == null) {
           return Contexts.interceptCall(held, call, headers, next);
         }
-        WatchCall<Q, R> watch = new WatchCall<>(call, headers, outlet, loops.current(), sentBytes);
+        WatchCall<Q, R> watch = new WatchCall<>(call, headers, sink, loops.current(), sentBytes);
         Context context = held.withValue(CURRENT, watch);
-        return watch.listening(Contexts.interceptCall(context, watch, headers, next));
+        return watch.wrapListener(Contexts.interceptCall(context, watch, headers, next));
       }
     };
   }
@@ -102,13 +102,13 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return HOLDER.get();
   }
 
-  private ServerCall.Listener<Q> listening(ServerCall.Listener<Q> next) {
+  private ServerCall.Listener<Q> wrapListener(ServerCall.Listener<Q> next) {
     onReady = next::onReady;
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onReady() {
         sendWaiting();
-        tellIfReady();
+        notifyIfReady();
       }
 
       @Override
@@ -121,17 +121,17 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   @Override
   public synchronized boolean isReady() {
-    return waiting.isEmpty() && leaving == 0 && super.isReady();
+    return waiting.isEmpty() && writesInFlight == 0 && super.isReady();
   }
 
   @Override
   public synchronized void sendMessage(R message) {
-    MessageLite own = (MessageLite) message;
-    if (waiting.isEmpty() && !wouldPack(own)) {
+    MessageLite envelope = (MessageLite) message;
+    if (waiting.isEmpty() && !wouldPack(envelope)) {
       begun = true;
       super.sendMessage(message);
     } else {
-      add(framed(own, List.of()));
+      add(framed(envelope, List.of()));
     }
   }
 
@@ -149,13 +149,13 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// False for a client of the JSON gateway.
   boolean canSendLarge() {
-    return outlet.takesAnyMessage();
+    return sink.acceptsAnyMessage();
   }
 
   /// Sends a message followed by its large events. It must not be the stream's first message, which
   /// triggers the headers.
-  void sendLarge(WatchResponse own, List<SharedEvent> events) {
-    add(framed(own, events));
+  void sendLarge(WatchResponse envelope, List<SharedEvent> events) {
+    add(framed(envelope, events));
   }
 
   private synchronized void add(ByteString message) {
@@ -171,13 +171,13 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Whether unsent data waits only for the client's flow-control window, and so uses no socket
   /// buffers.
-  synchronized boolean waitsForItsClient() {
-    return leaving > 0 && outlet.takesMore();
+  synchronized boolean isBlockedByFlowControl() {
+    return writesInFlight > 0 && sink.isWritable();
   }
 
   /// Resets the stream immediately. Used when the client does not read.
   void reset() {
-    outlet.reset();
+    sink.reset();
   }
 
   @Override
@@ -194,28 +194,28 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Runs on the client's event loop. gRPC writes there too, so later messages cannot overtake
   /// these.
   private void sendWaiting() {
-    for (ByteString next = nextPiece(); next != null; next = nextPiece()) {
-      outlet.send(next, _ -> hasLeft());
+    for (ByteString next = nextChunk(); next != null; next = nextChunk()) {
+      sink.send(next, _ -> onWriteDone());
     }
   }
 
   /// Returns the next chunk to write, or null if nothing may be written yet. Consecutive small
   /// messages accumulate until the previous write completes, and then form one chunk.
-  private synchronized @Nullable ByteString nextPiece() {
+  private synchronized @Nullable ByteString nextChunk() {
     // Check under the lock, or gRPC could be given an earlier message in between. If gRPC is not
     // ready, its onReady callback retries.
     if (waiting.isEmpty() || !super.isReady()) {
       return null;
     }
     boolean small = waiting.element().size() < SMALL_BYTES;
-    if (small && leaving > 0) {
+    if (small && writesInFlight > 0) {
       return null;
     }
-    leaving++;
-    return small ? packed() : waiting.remove();
+    writesInFlight++;
+    return small ? packSmallMessages() : waiting.remove();
   }
 
-  private synchronized ByteString packed() {
+  private synchronized ByteString packSmallMessages() {
     List<ByteString> run = new ArrayList<>();
     while (!waiting.isEmpty() && waiting.element().size() < SMALL_BYTES) {
       run.add(waiting.remove());
@@ -227,16 +227,17 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Adds gRPC's message framing, without copying the events.
   ///
-  /// @param own the fields that precede the events
-  private static ByteString framed(MessageLite own, List<SharedEvent> events) {
-    int length = own.getSerializedSize();
+  /// @param envelope the fields that precede the events
+  private static ByteString framed(MessageLite envelope, List<SharedEvent> events) {
+    int length = envelope.getSerializedSize();
     for (SharedEvent event : events) {
       length += event.bytes().size();
     }
-    byte[] head = new byte[PREFIX_BYTES + own.getSerializedSize()];
+    byte[] head = new byte[PREFIX_BYTES + envelope.getSerializedSize()];
     ByteBuffer.wrap(head).putInt(1, length); // The first byte says that it is not compressed.
     try {
-      own.writeTo(CodedOutputStream.newInstance(head, PREFIX_BYTES, own.getSerializedSize()));
+      envelope.writeTo(
+          CodedOutputStream.newInstance(head, PREFIX_BYTES, envelope.getSerializedSize()));
     } catch (IOException impossible) {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
@@ -247,17 +248,17 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return message;
   }
 
-  private void hasLeft() {
+  private void onWriteDone() {
     synchronized (this) {
-      leaving--;
+      writesInFlight--;
       if (!waiting.isEmpty()) {
         loop.execute(this::sendWaiting);
       }
     }
-    tellIfReady();
+    notifyIfReady();
   }
 
-  private void tellIfReady() {
+  private void notifyIfReady() {
     if (isReady()) {
       onReady.run();
     }

@@ -48,7 +48,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
     this.outlet = outlet;
     this.stream = hub.open(outlet);
     Redirects.onWatchOpened(stream);
-    client.setOnReadyHandler(this::ready);
+    client.setOnReadyHandler(this::onReady);
     client.setOnCancelHandler(this::close);
     client.setOnCloseHandler(this::close);
   }
@@ -73,7 +73,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
   }
 
   @Override
-  public void onError(Throwable gone) {
+  public void onError(Throwable failure) {
     close();
   }
 
@@ -94,7 +94,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
     try {
       access.require(caller, request.toBuilder().setKey(from).build());
     } catch (RequestFailed denied) {
-      refuse(asInGo(denied));
+      refuse(toGoErrorText(denied));
       return;
     }
     stream.create(
@@ -118,13 +118,13 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
   }
 
   /// Formats the error as Go prints a gRPC error, because clients match on that text.
-  private static String asInGo(RequestFailed denied) {
+  private static String toGoErrorText(RequestFailed denied) {
     String code = UPPER_UNDERSCORE.to(UPPER_CAMEL, denied.status().getCode().name());
     return "rpc error: code = " + code + " desc = " + denied.getMessage();
   }
 
-  private void ready() {
-    if (outlet.taken() && !closed) {
+  private void onReady() {
+    if (outlet.onDrained() && !closed) {
       stream.onReady();
     }
   }

@@ -22,8 +22,8 @@ public final class HealthHandler implements Handler {
 
   public HealthHandler(MemberHealth health, Metrics metrics) {
     this.health = health;
-    this.healthy = metrics.count(Metric.HEALTH_SUCCESS);
-    this.unhealthy = metrics.count(Metric.HEALTH_FAILURES);
+    this.healthy = metrics.counter(Metric.HEALTH_SUCCESS);
+    this.unhealthy = metrics.counter(Metric.HEALTH_FAILURES);
   }
 
   @Override
@@ -32,16 +32,16 @@ public final class HealthHandler implements Handler {
         exchange.call().queryValues("serializable").stream()
             .findFirst()
             .equals(Optional.of("true"));
-    Set<String> overlooked = new HashSet<>(exchange.call().queryValues("exclude"));
+    Set<String> excluded = new HashSet<>(exchange.call().queryValues("exclude"));
     var _ =
-        reasonAgainst(serializable, overlooked)
-            .thenAccept(reason -> exchange.answer(toAnswer(reason)));
+        unhealthyReason(serializable, excluded)
+            .thenAccept(reason -> exchange.respond(toReply(reason)));
   }
 
-  private CompletableFuture<Optional<String>> reasonAgainst(
-      boolean serializable, Set<String> overlooked) {
+  private CompletableFuture<Optional<String>> unhealthyReason(
+      boolean serializable, Set<String> excluded) {
     for (AlarmType alarm : health.alarms()) {
-      if (!overlooked.contains(alarm.name())) {
+      if (!excluded.contains(alarm.name())) {
         return CompletableFuture.completedFuture(Optional.of(describe(alarm)));
       }
     }
@@ -53,7 +53,7 @@ public final class HealthHandler implements Handler {
     return read.thenApply(reason -> reason.map(why -> "RANGE ERROR:" + why));
   }
 
-  private HttpReply toAnswer(Optional<String> reason) {
+  private HttpReply toReply(Optional<String> reason) {
     String body =
         "{\"health\":\"%s\",\"reason\":\"%s\"}"
             .formatted(reason.isEmpty(), Json.escape(reason.orElse("")));

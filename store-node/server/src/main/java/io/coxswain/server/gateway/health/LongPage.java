@@ -17,34 +17,34 @@ public record LongPage(Permits permits, long bytes, Supplier<HttpReply> text) im
   /// Grants memory for responses.
   @FunctionalInterface
   public interface Permits {
-    /// @param stalled aborts the response if the client does not read it
+    /// @param onStall aborts the response if the client does not read it
     /// @return a future that fails if the memory is not granted in time
-    CompletableFuture<ResponsePermit> turn(Holder holder, long bytes, Runnable stalled);
+    CompletableFuture<ResponsePermit> acquire(Holder holder, long bytes, Runnable onStall);
   }
 
   @Override
   public void handle(Exchange exchange) {
     var _ =
         permits
-            .turn(exchange.origin().holder(), bytes, exchange::cut)
-            .whenComplete((turn, refused) ->
-                exchange.onLoop(() -> {
+            .acquire(exchange.origin().holder(), bytes, exchange::abort)
+            .whenComplete((permit, refused) ->
+                exchange.runOnLoop(() -> {
                   if (refused == null) {
-                    send(exchange, turn);
+                    send(exchange, permit);
                   } else {
-                    exchange.answer(HttpReply.tooManyRequests());
+                    exchange.respond(HttpReply.tooManyRequests());
                   }
                 }));
   }
 
-  private void send(Exchange exchange, ResponsePermit turn) {
-    exchange.onOver(turn::release);
+  private void send(Exchange exchange, ResponsePermit permit) {
+    exchange.onFinish(permit::release);
     HttpReply page = text.get();
     if (exchange.call().method().equals("HEAD")) {
-      exchange.answer(page);
+      exchange.respond(page);
       return;
     }
-    exchange.begin(page.status(), page.headers());
-    exchange.pieces(Exchange.slices(page.body()), turn::step, exchange::end);
+    exchange.beginResponse(page.status(), page.headers());
+    exchange.sendChunks(Exchange.slices(page.body()), permit::recordProgress, exchange::end);
   }
 }

@@ -25,7 +25,7 @@ public final class MemberHealth {
   private final KvReads kv;
 
   /// The linearizable read in flight, or null.
-  private final AtomicReference<@Nullable CompletableFuture<Optional<String>>> asking =
+  private final AtomicReference<@Nullable CompletableFuture<Optional<String>>> pendingRead =
       new AtomicReference<>();
 
   public MemberHealth(MemberFacts facts, Reads reads, KvReads kv) {
@@ -42,21 +42,21 @@ public final class MemberHealth {
     return facts.leaderId() != 0;
   }
 
-  CompletableFuture<Optional<String>> noCorruption() {
+  CompletableFuture<Optional<String>> checkNoCorruption() {
     return CompletableFuture.completedFuture(
         alarms().contains(AlarmType.CORRUPT)
             ? Optional.of("alarm activated: CORRUPT")
             : Optional.empty());
   }
 
-  CompletableFuture<Optional<String>> notLearner() {
+  CompletableFuture<Optional<String>> checkNotLearner() {
     return CompletableFuture.completedFuture(
         facts.isLearner() ? Optional.of("not supported for learner") : Optional.empty());
   }
 
   /// Checks that this member can read its local state.
   CompletableFuture<Optional<String>> serializableRead() {
-    return reasonOf(CompletableFuture.completedFuture(null));
+    return probeAfter(CompletableFuture.completedFuture(null));
   }
 
   /// Checks that a linearizable read succeeds within the request timeout. A partitioned member is
@@ -70,14 +70,14 @@ public final class MemberHealth {
       return CompletableFuture.completedFuture(sickness);
     }
     CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
-    CompletableFuture<Optional<String>> underWay = asking.compareAndExchange(null, answer);
+    CompletableFuture<Optional<String>> underWay = pendingRead.compareAndExchange(null, answer);
     if (underWay != null) {
       return underWay;
     }
     var _ =
-        reasonOf(reads.linearizable())
+        probeAfter(reads.linearizable())
             .whenComplete((reason, _) -> {
-              asking.compareAndSet(answer, null);
+              pendingRead.compareAndSet(answer, null);
               answer.complete(reason);
             });
     return answer;
@@ -87,7 +87,7 @@ public final class MemberHealth {
   public void tick() {
     Optional<String> sickness = sickness();
     CompletableFuture<Optional<String>> waiting =
-        sickness.isPresent() ? asking.getAndSet(null) : null;
+        sickness.isPresent() ? pendingRead.getAndSet(null) : null;
     if (waiting != null) {
       waiting.complete(sickness);
     }
@@ -103,7 +103,7 @@ public final class MemberHealth {
         : Optional.empty();
   }
 
-  private CompletableFuture<Optional<String>> reasonOf(CompletableFuture<Void> readable) {
+  private CompletableFuture<Optional<String>> probeAfter(CompletableFuture<Void> readable) {
     return readable
         .thenApply(_ -> kv.range(PROBE))
         .handle((_, failure) ->

@@ -51,10 +51,10 @@ public final class ProbeHandler {
     return new ProbeHandler(
         "readyz",
         List.of(
-            new Check("data_corruption", health::noCorruption),
+            new Check("data_corruption", health::checkNoCorruption),
             new Check("serializable_read", health::serializableRead),
             new Check("linearizable_read", health::linearizableRead),
-            new Check("non_learner", health::notLearner)),
+            new Check("non_learner", health::checkNotLearner)),
         metrics);
   }
 
@@ -81,11 +81,11 @@ public final class ProbeHandler {
     var _ =
         CompletableFuture.allOf(running.toArray(CompletableFuture[]::new))
             .thenAccept(_ ->
-                exchange.answer(
-                    toAnswer(running.stream().map(CompletableFuture::join).toList(), verbose)));
+                exchange.respond(
+                    toReply(running.stream().map(CompletableFuture::join).toList(), verbose)));
   }
 
-  private HttpReply toAnswer(List<Outcome> outcomes, boolean verbose) {
+  private HttpReply toReply(List<Outcome> outcomes, boolean verbose) {
     StringBuilder lines = new StringBuilder();
     boolean failed = false;
     for (Outcome outcome : outcomes) {
@@ -103,13 +103,13 @@ public final class ProbeHandler {
   private void record(Outcome outcome) {
     boolean passed = outcome.failure().isEmpty();
     String name = outcome.check().name();
-    metrics.count(Metric.HEALTH_CHECKS, type, name, passed ? "success" : "error").increment();
+    metrics.counter(Metric.HEALTH_CHECKS, type, name, passed ? "success" : "error").increment();
     lastResults
         .computeIfAbsent(
             name,
             _ -> {
               AtomicInteger last = new AtomicInteger();
-              metrics.compute(Metric.HEALTH_CHECK, last::get, type, name);
+              metrics.registerCallback(Metric.HEALTH_CHECK, last::get, type, name);
               return last;
             })
         .set(passed ? 1 : 0);

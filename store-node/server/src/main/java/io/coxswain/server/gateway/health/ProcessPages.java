@@ -28,9 +28,9 @@ public final class ProcessPages {
 
   /// Registers the pages in a routing table.
   public void addTo(Map<String, Handler> byPath) {
-    byPath.put("/version", new GetOnly(exchange -> exchange.answer(version())));
+    byPath.put("/version", new GetOnly(exchange -> exchange.respond(version())));
     byPath.put("/metrics", new LongPage(permits, METRICS_BYTES, this::metricsText));
-    byPath.put("/debug/vars", new GetOnly(exchange -> exchange.answer(variables())));
+    byPath.put("/debug/vars", new GetOnly(exchange -> exchange.respond(variables())));
   }
 
   private static HttpReply version() {

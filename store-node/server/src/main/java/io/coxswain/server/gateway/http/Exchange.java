@@ -28,8 +28,8 @@ public abstract class Exchange {
   private final CallOrigin origin;
   private final EventExecutor loop;
   private final ChannelPipeline connection;
-  private final List<Runnable> whenGone = new ArrayList<>();
-  private final List<Runnable> whenOver = new ArrayList<>();
+  private final List<Runnable> disconnectActions = new ArrayList<>();
+  private final List<Runnable> finishActions = new ArrayList<>();
   private State state = State.OPEN;
 
   private enum State {
@@ -60,19 +60,19 @@ public abstract class Exchange {
   }
 
   /// Sends a complete response.
-  public final void answer(HttpReply answer) {
-    onLoop(() -> {
+  public final void respond(HttpReply reply) {
+    runOnLoop(() -> {
       if (state == State.OPEN) {
         state = State.DONE;
-        writeWhole(answer);
-        over();
+        writeWhole(reply);
+        runFinishActions();
       }
     });
   }
 
   /// Starts a chunked response of unknown length.
-  public final void begin(int status, Map<String, String> headers) {
-    onLoop(() -> {
+  public final void beginResponse(int status, Map<String, String> headers) {
+    runOnLoop(() -> {
       if (state == State.OPEN) {
         state = State.STREAMING;
         writeHead(status, headers);
@@ -83,10 +83,10 @@ public abstract class Exchange {
   /// Sends one chunk.
   ///
   /// @param written runs on the event loop when the write completes and the next chunk may be sent
-  public final void piece(ByteString bytes, Runnable written) {
-    onLoop(() -> {
+  public final void sendChunk(ByteString bytes, Runnable written) {
+    runOnLoop(() -> {
       if (state == State.STREAMING) {
-        writePiece(bytes, written);
+        writeChunk(bytes, written);
       }
     });
   }
@@ -95,15 +95,15 @@ public abstract class Exchange {
   ///
   /// @param progress receives each chunk's length before it is sent
   /// @param written runs on the event loop after the last write
-  public final void pieces(Iterator<ByteString> rest, LongConsumer progress, Runnable written) {
-    onLoop(() -> {
+  public final void sendChunks(Iterator<ByteString> rest, LongConsumer progress, Runnable written) {
+    runOnLoop(() -> {
       if (!rest.hasNext()) {
         written.run();
         return;
       }
       ByteString next = rest.next();
       progress.accept(next.size());
-      piece(next, () -> pieces(rest, progress, written));
+      sendChunk(next, () -> sendChunks(rest, progress, written));
     });
   }
 
@@ -117,66 +117,66 @@ public abstract class Exchange {
 
   /// Completes a chunked response.
   public final void end() {
-    onLoop(() -> {
+    runOnLoop(() -> {
       if (state == State.STREAMING) {
         state = State.DONE;
         writeEnd();
-        over();
+        runFinishActions();
       }
     });
   }
 
   /// Registers an action to run if the client disconnects before the response is complete. This
   /// method and the action run on the event loop.
-  public final void onGone(Runnable action) {
-    whenGone.add(action);
+  public final void onDisconnect(Runnable action) {
+    disconnectActions.add(action);
   }
 
   /// Registers an action to run when the response is complete or the client disconnects. This
   /// method and the action run on the event loop.
-  public final void onOver(Runnable action) {
+  public final void onFinish(Runnable action) {
     if (state == State.DONE) {
       action.run();
     } else {
-      whenOver.add(action);
+      finishActions.add(action);
     }
   }
 
-  private void over() {
-    whenOver.forEach(Runnable::run);
-    whenOver.clear();
+  private void runFinishActions() {
+    finishActions.forEach(Runnable::run);
+    finishActions.clear();
   }
 
   /// Ends the exchange because the client has disconnected. Called on the event loop.
-  final void gone() {
+  final void markDisconnected() {
     if (state != State.DONE) {
       state = State.DONE;
-      whenGone.forEach(Runnable::run);
-      over();
+      disconnectActions.forEach(Runnable::run);
+      runFinishActions();
     }
   }
 
   /// Runs `action` on the event loop, inline if already there. An exception fails only this
   /// request, not the others on the connection.
-  public final void onLoop(Runnable action) {
+  public final void runOnLoop(Runnable action) {
     if (loop.inEventLoop()) {
-      attempt(action);
+      runOrFail(action);
     } else {
-      loop.execute(() -> attempt(action));
+      loop.execute(() -> runOrFail(action));
     }
   }
 
   /// Aborts the response. May be called from any thread.
-  public final void cut() {
-    onLoop(() -> {
+  public final void abort() {
+    runOnLoop(() -> {
       if (state != State.DONE) {
-        gone();
-        cutOff();
+        markDisconnected();
+        abortTransport();
       }
     });
   }
 
-  private void attempt(Runnable action) {
+  private void runOrFail(Runnable action) {
     try {
       action.run();
     } catch (RuntimeException | VirtualMachineError unforeseen) {
@@ -186,34 +186,34 @@ public abstract class Exchange {
 
   private void fail(Status status) {
     boolean unanswered = state == State.OPEN;
-    gone();
+    markDisconnected();
     if (unanswered) {
       writeWhole(HttpReply.error(status));
     } else {
-      cutOff();
+      abortTransport();
     }
   }
 
-  /// Passes later request messages to `taker`, if the transport has any, as a WebSocket does. If
-  /// `taker` returns false, reading pauses until [#readOn()]. Called on the event loop.
+  /// Passes later request messages to `consumer`, if the transport has any, as a WebSocket does. If
+  /// `consumer` returns false, reading pauses until [#resumeReading()]. Called on the event loop.
   ///
   /// @return whether more messages can follow the body
-  public boolean streamRequestsTo(Predicate<byte[]> taker) {
+  public boolean streamRequestsTo(Predicate<byte[]> consumer) {
     return false;
   }
 
   /// Resumes reading request messages. Called on the event loop.
-  public void readOn() {}
+  public void resumeReading() {}
 
-  public abstract void writeWhole(HttpReply answer);
+  public abstract void writeWhole(HttpReply reply);
 
   public abstract void writeHead(int status, Map<String, String> headers);
 
-  public abstract void writePiece(ByteString bytes, Runnable written);
+  public abstract void writeChunk(ByteString bytes, Runnable written);
 
   public abstract void writeEnd();
 
   /// Closes the connection or resets the stream, so that the client sees that the response is
   /// incomplete.
-  public abstract void cutOff();
+  public abstract void abortTransport();
 }

@@ -7,7 +7,7 @@ public record GetOnly(Handler handler) implements Handler {
     if (exchange.call().method().equals("GET")) {
       handler.handle(exchange);
     } else {
-      exchange.answer(HttpReply.methodNotAllowed("GET"));
+      exchange.respond(HttpReply.methodNotAllowed("GET"));
     }
   }
 }

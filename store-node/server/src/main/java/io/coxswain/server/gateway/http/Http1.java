@@ -54,10 +54,10 @@ public final class Http1 {
     }
   }
 
-  private final HttpRouter surface;
+  private final HttpRouter router;
 
-  public Http1(HttpRouter surface) {
-    this.surface = surface;
+  public Http1(HttpRouter router) {
+    this.router = router;
   }
 
   /// Adds the handlers right after the given one.
@@ -71,7 +71,7 @@ public final class Http1 {
   }
 
   /// Returns an initializer that installs the handlers, for a port that serves only HTTP/1.1.
-  public ChannelHandler inPlace() {
+  public ChannelHandler initializer() {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
@@ -89,7 +89,7 @@ public final class Http1 {
   }
 
   private List<ChannelHandler> handlers(Channel connection) {
-    UndecodedBytes undecoded = new UndecodedBytes(surface.inbound(), connection);
+    UndecodedBytes undecoded = new UndecodedBytes(router.inbound(), connection);
     return List.of(
         new IdleStateHandler(0, 0, IDLE_SECONDS_MAX),
         undecoded.beforeDecoder(),
@@ -99,11 +99,11 @@ public final class Http1 {
                 .setMaxHeaderSize(HEAD_BYTES_MAX)
                 .setHeadersFactory(FEW_HEADERS)
                 .setTrailersFactory(FEW_HEADERS)),
-        undecoded.behindDecoder(),
+        undecoded.afterDecoder(),
         new HttpServerKeepAliveHandler(),
         // One read may decode several pipelined requests; this holds them back until the one before
         // is answered.
         new FlowControlHandler(),
-        new Http1Handler(surface, new HeldRequest(surface.inbound().connections(), connection)));
+        new Http1Handler(router, new HeldRequest(router.inbound().connections(), connection)));
   }
 }

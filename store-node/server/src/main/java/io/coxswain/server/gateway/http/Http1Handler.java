@@ -46,14 +46,14 @@ import org.slf4j.LoggerFactory;
 final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   private static final Logger LOG = LoggerFactory.getLogger(Http1Handler.class);
 
-  private final HttpRouter surface;
+  private final HttpRouter router;
   private final HeldRequest held;
 
   /// The request that is being received. Null between requests, and while the rest of a rejected
   /// request is discarded.
   private @Nullable Arriving arriving;
 
-  private @Nullable Exchange present;
+  private @Nullable Exchange current;
 
   /// The body of the request that is being answered.
   private @Nullable ArrivingBody served;
@@ -65,8 +65,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   private record Arriving(HttpRequest head, ArrivingBody body) {}
 
-  Http1Handler(HttpRouter surface, HeldRequest held) {
-    this.surface = surface;
+  Http1Handler(HttpRouter router, HeldRequest held) {
+    this.router = router;
     this.held = held;
   }
 
@@ -86,49 +86,51 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     boolean last = content instanceof LastHttpContent;
     if (!request.body().add(content.content(), last)) {
       refuse(context, request.head(), HttpReply.tooLarge());
-    } else if (last && WebSocketHandler.isAskedFor(request.head())) {
+    } else if (last && WebSocketHandler.isUpgradeRequest(request.head())) {
       upgrade(context, request.head());
     } else if (last) {
       arriving = null;
       served = request.body();
       context.channel().config().setAutoRead(false);
-      surface.handle(exchange(context, request.head(), request.body().take()));
+      router.handle(exchange(context, request.head(), request.body().take()));
     }
   }
 
   private void upgrade(ChannelHandlerContext context, HttpRequest head) {
-    passOverTheRest();
+    discardRestOfRequest();
     WebSocketHandler socket =
         new WebSocketHandler(
-            surface, held, HttpCall.of("POST", head.uri(), headersOf(head), Unpooled.EMPTY_BUFFER));
+            router, held, HttpCall.of("POST", head.uri(), headersOf(head), Unpooled.EMPTY_BUFFER));
     socket
-        .objection(context.channel())
+        .upgradeRejection(context.channel())
         .ifPresentOrElse(
-            answer -> refuse(context, head, answer), () -> socket.replace(context, head));
+            reply -> refuse(context, head, reply), () -> socket.upgrade(context, head));
   }
 
   /// Starts receiving a request. With `Expect: 100-continue`, the client gets `100 Continue` or a
   /// rejection before it sends the body.
   private void begin(ChannelHandlerContext context, HttpRequest head) {
     long announced = HttpUtil.getContentLength(head, -1L);
-    boolean admitted = held.admits(head);
+    boolean admitted = held.tryReserve(head);
     Holder holder = ClientConnection.of(context.channel()).origin().holder();
     arriving =
         new Arriving(
             head,
             new ArrivingBody(
-                surface.inbound(), holder, head.uri(), announced, new Sender(context, head)));
-    boolean asksFirst = HttpUtil.is100ContinueExpected(head);
+                router.inbound(), holder, head.uri(), announced, new Sender(context, head)));
+    boolean expectsContinue = HttpUtil.is100ContinueExpected(head);
     if (!admitted) {
       refuse(context, head, HttpReply.tooManyRequests().with("connection", "close"));
-    } else if (announced > surface.inbound().bodyBytesMax()) {
+    } else if (announced > router.inbound().bodyBytesMax()) {
       // A client that expects `100 Continue` may or may not send the body anyway. The start of the
       // next request is then unknown, so its connection is closed.
       refuse(
           context,
           head,
-          asksFirst ? HttpReply.tooLarge().with("connection", "close") : HttpReply.tooLarge());
-    } else if (asksFirst) {
+          expectsContinue
+              ? HttpReply.tooLarge().with("connection", "close")
+              : HttpReply.tooLarge());
+    } else if (expectsContinue) {
       var _ =
           context.writeAndFlush(
               new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -137,14 +139,14 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   /// Responds immediately and discards the rest of the request. A client that is disconnected while
   /// it sends may never read the error.
-  private void refuse(ChannelHandlerContext context, HttpRequest head, HttpReply answer) {
-    passOverTheRest();
-    exchange(context, head, Unpooled.EMPTY_BUFFER).answer(answer);
+  private void refuse(ChannelHandlerContext context, HttpRequest head, HttpReply reply) {
+    discardRestOfRequest();
+    exchange(context, head, Unpooled.EMPTY_BUFFER).respond(reply);
   }
 
   private void refuseMalformed(ChannelHandlerContext context, Throwable cause) {
-    passOverTheRest();
-    HttpReply answer =
+    discardRestOfRequest();
+    HttpReply reply =
         cause instanceof TooLongHttpHeaderException || cause instanceof TooLongHttpLineException
             ? HttpReply.error(431, "431 Request Header Fields Too Large")
             : HttpReply.error(400, "400 Bad Request");
@@ -152,14 +154,14 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
         new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, HttpCall.MALFORMED);
     // This handler would close the connection immediately.
     context.pipeline().remove(HttpServerKeepAliveHandler.class);
-    exchange(context, unreadable, Unpooled.EMPTY_BUFFER).answer(answer.with("connection", "close"));
-    closeGently(context);
+    exchange(context, unreadable, Unpooled.EMPTY_BUFFER).respond(reply.with("connection", "close"));
+    lingerAndClose(context);
   }
 
   /// Closes the connection, because the start of the next request is unknown. Closing with unread
   /// input would cause a TCP reset and lose the response, so input is discarded until the client
   /// closes or [#LINGER] elapses.
-  private static void closeGently(ChannelHandlerContext context) {
+  private static void lingerAndClose(ChannelHandlerContext context) {
     DuplexChannel channel = (DuplexChannel) context.channel();
     var _ =
         context
@@ -178,44 +180,44 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   /// gets its first response.
   void drain(Channel connection) {
     draining = true;
-    if (hasResponded && present == null && arriving == null) {
+    if (hasResponded && current == null && arriving == null) {
       var _ = connection.close();
     }
   }
 
-  private void passOverTheRest() {
+  private void discardRestOfRequest() {
     if (arriving != null) {
-      arriving.body().isOver();
+      arriving.body().release();
       arriving = null;
     }
   }
 
-  private void isServed() {
+  private void releaseServedBody() {
     if (served != null) {
-      served.isOver();
+      served.release();
       served = null;
     }
   }
 
   private Exchange exchange(ChannelHandlerContext context, HttpRequest head, ByteBuf body) {
     Exchange exchange = new Http1Exchange(context, head, body);
-    present = exchange;
+    current = exchange;
     return exchange;
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    passOverTheRest();
-    isServed();
-    if (present != null) {
-      present.gone();
+    discardRestOfRequest();
+    releaseServedBody();
+    if (current != null) {
+      current.markDisconnected();
     }
     context.fireChannelInactive();
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof IdleStateEvent && present == null) {
+    if (event instanceof IdleStateEvent && current == null) {
       var _ = context.close();
     } else {
       context.fireUserEventTriggered(event);
@@ -229,7 +231,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
           .addKeyValue("reason", cause.toString())
           .log("closing an HTTP connection that failed");
     } else if (!(cause instanceof IOException)) {
-      Faults.logUnforeseen(cause);
+      Faults.logUnexpected(cause);
     }
     var _ = context.close();
   }
@@ -257,18 +259,18 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void resume(long bytes) {
-      whileItArrives(() -> context.channel().config().setAutoRead(true));
+      runIfStillReceiving(() -> context.channel().config().setAutoRead(true));
     }
 
     @Override
     public void refuse() {
-      whileItArrives(() -> {
+      runIfStillReceiving(() -> {
         Http1Handler.this.refuse(context, head, HttpReply.tooManyRequests());
         context.channel().config().setAutoRead(true);
       });
     }
 
-    private void whileItArrives(Runnable action) {
+    private void runIfStillReceiving(Runnable action) {
       context
           .executor()
           .execute(() -> {
@@ -293,15 +295,15 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     @Override
-    public void writeWhole(HttpReply answer) {
+    public void writeWhole(HttpReply reply) {
       var response =
           new DefaultFullHttpResponse(
               HttpVersion.HTTP_1_1,
-              HttpResponseStatus.valueOf(answer.status()),
-              Unpooled.wrappedBuffer(answer.body().asReadOnlyByteBuffer()));
-      setHeaders(response, answer.headers());
-      HttpUtil.setContentLength(response, answer.body().size());
-      var _ = context.writeAndFlush(response).addListener(_ -> next());
+              HttpResponseStatus.valueOf(reply.status()),
+              Unpooled.wrappedBuffer(reply.body().asReadOnlyByteBuffer()));
+      setHeaders(response, reply.headers());
+      HttpUtil.setContentLength(response, reply.body().size());
+      var _ = context.writeAndFlush(response).addListener(_ -> readNextRequest());
     }
 
     @Override
@@ -315,7 +317,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     @Override
-    public void writePiece(ByteString bytes, Runnable written) {
+    public void writeChunk(ByteString bytes, Runnable written) {
       var _ =
           context
               .writeAndFlush(
@@ -329,32 +331,35 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void writeEnd() {
-      var _ = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(_ -> next());
+      var _ =
+          context
+              .writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+              .addListener(_ -> readNextRequest());
     }
 
     @Override
-    public void cutOff() {
+    public void abortTransport() {
       var _ = context.close();
     }
 
     private void setHeaders(HttpResponse response, Map<String, String> headers) {
       HttpHeaders all = response.headers();
-      surface.commonHeaders(call()).forEach(all::set);
-      all.set("date", surface.date());
+      router.commonHeaders(call()).forEach(all::set);
+      all.set("date", router.date());
       headers.forEach(all::set);
-      if (draining || surface.inbound().connections().isGuest(context.channel())) {
+      if (draining || router.inbound().connections().isOverflow(context.channel())) {
         all.set("connection", "close");
       }
     }
 
     /// Resumes reading after the response is written, so that a client that does not read cannot
     /// submit more requests.
-    private void next() {
-      if (equals(present) && arriving == null) {
+    private void readNextRequest() {
+      if (equals(current) && arriving == null) {
         held.release();
       }
-      present = null;
-      isServed();
+      current = null;
+      releaseServedBody();
       hasResponded = true;
       if (draining) {
         drain(context.channel());

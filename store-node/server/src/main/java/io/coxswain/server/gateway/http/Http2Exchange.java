@@ -22,31 +22,31 @@ final class Http2Exchange extends Exchange {
   private final ChannelHandlerContext context;
   private final Http2ConnectionHandler h2;
   private final int streamId;
-  private final HttpRouter surface;
+  private final HttpRouter router;
 
   private Http2Exchange(
       ChannelHandlerContext context,
       Http2ConnectionHandler h2,
       int streamId,
-      HttpRouter surface,
+      HttpRouter router,
       CallOrigin origin,
       HttpCall call) {
     super(call, origin, context);
     this.context = context;
     this.h2 = h2;
     this.streamId = streamId;
-    this.surface = surface;
+    this.router = router;
   }
 
   @Override
-  public void writeWhole(HttpReply answer) {
-    boolean bodiless = answer.body().isEmpty() || call().method().equals("HEAD");
-    Http2Headers headers = head(answer.status(), answer.headers());
-    headers.set("content-length", Integer.toString(answer.body().size()));
+  public void writeWhole(HttpReply reply) {
+    boolean bodiless = reply.body().isEmpty() || call().method().equals("HEAD");
+    Http2Headers headers = head(reply.status(), reply.headers());
+    headers.set("content-length", Integer.toString(reply.body().size()));
     var _ =
         h2.encoder().writeHeaders(context, streamId, headers, 0, bodiless, context.newPromise());
     if (!bodiless) {
-      var _ = writeData(answer.body(), true);
+      var _ = writeData(reply.body(), true);
     }
     h2.flush(context);
   }
@@ -60,7 +60,7 @@ final class Http2Exchange extends Exchange {
   }
 
   @Override
-  public void writePiece(ByteString bytes, Runnable written) {
+  public void writeChunk(ByteString bytes, Runnable written) {
     // The write completes once the client's flow-control window has admitted the data.
     var _ =
         writeData(bytes, false)
@@ -79,7 +79,7 @@ final class Http2Exchange extends Exchange {
   }
 
   @Override
-  public void cutOff() {
+  public void abortTransport() {
     reset(Http2Error.INTERNAL_ERROR);
   }
 
@@ -95,8 +95,8 @@ final class Http2Exchange extends Exchange {
 
   private Http2Headers head(int status, Map<String, String> headers) {
     Http2Headers all = new DefaultHttp2Headers().status(Integer.toString(status));
-    surface.commonHeaders(call()).forEach(all::set);
-    all.set("date", surface.date());
+    router.commonHeaders(call()).forEach(all::set);
+    all.set("date", router.date());
     headers.forEach(all::set);
     return all;
   }
@@ -106,7 +106,7 @@ final class Http2Exchange extends Exchange {
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler h2;
     private final int streamId;
-    private final HttpRouter surface;
+    private final HttpRouter router;
     private final String method;
     private final String target;
     private final Map<String, String> headers = new HashMap<>();
@@ -120,18 +120,18 @@ final class Http2Exchange extends Exchange {
         InboundFlow flow,
         int streamId,
         Http2Headers first,
-        HttpRouter surface) {
+        HttpRouter router) {
       this.context = context;
       this.h2 = h2;
       this.streamId = streamId;
-      this.surface = surface;
+      this.router = router;
       this.method = String.valueOf(first.method());
       this.target = String.valueOf(first.path());
       first.forEach(h -> headers.put(h.getKey().toString(), h.getValue().toString()));
       this.origin = ClientConnection.of(context.channel()).origin();
       this.body =
           new ArrivingBody(
-              surface.inbound(),
+              router.inbound(),
               origin.holder(),
               target,
               length(headers.get("content-length")),
@@ -148,7 +148,7 @@ final class Http2Exchange extends Exchange {
       }
     }
 
-    void body(ByteBuf data, boolean last) {
+    void onData(ByteBuf data, boolean last) {
       if (exchange != null) {
         return; // The request was already handled or rejected, so discard the rest.
       }
@@ -159,21 +159,21 @@ final class Http2Exchange extends Exchange {
       }
     }
 
-    void trailers(boolean last) {
+    void onTrailers(boolean last) {
       if (last && exchange == null) {
         handle();
       }
     }
 
-    void removed() {
-      body.isOver();
+    void onStreamRemoved() {
+      body.release();
       if (exchange != null) {
-        exchange.gone();
+        exchange.markDisconnected();
       }
     }
 
     private void handle() {
-      surface.handle(begin());
+      router.handle(begin());
     }
 
     private Http2Exchange begin() {
@@ -182,7 +182,7 @@ final class Http2Exchange extends Exchange {
               context,
               h2,
               streamId,
-              surface,
+              router,
               origin,
               HttpCall.of(method, target, headers, body.take()));
       exchange = begun;
@@ -191,17 +191,17 @@ final class Http2Exchange extends Exchange {
 
     /// Responds with an error and then resets the stream. An immediate reset would discard the
     /// response.
-    private void refuse(HttpReply answer) {
+    private void refuse(HttpReply reply) {
       if (exchange != null) {
         return;
       }
-      body.isOver();
+      body.release();
       Http2Exchange refused = begin();
-      Http2Headers head = refused.head(answer.status(), answer.headers());
+      Http2Headers head = refused.head(reply.status(), reply.headers());
       var _ = h2.encoder().writeHeaders(context, streamId, head, 0, false, context.newPromise());
       var _ =
           refused
-              .writeData(answer.body(), true)
+              .writeData(reply.body(), true)
               .addListener(_ -> refused.reset(Http2Error.NO_ERROR));
       h2.flush(context);
     }

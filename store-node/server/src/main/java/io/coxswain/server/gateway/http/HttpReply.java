@@ -39,7 +39,7 @@ public record HttpReply(int status, Map<String, String> headers, ByteString body
 
   /// The JSON body of an error: `{"code":3,"message":"..."}`.
   public static String errorBody(Status status) {
-    String message = Objects.requireNonNullElse(Faults.printable(status).getDescription(), "");
+    String message = Objects.requireNonNullElse(Faults.sanitize(status).getDescription(), "");
     return "{\"code\":%d,\"message\":\"%s\"}"
         .formatted(
             status.getCode().value(),

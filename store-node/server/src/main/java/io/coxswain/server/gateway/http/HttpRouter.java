@@ -48,27 +48,27 @@ public final class HttpRouter implements Handler {
   /// Routes a request. An exception in its handler fails only that request.
   @Override
   public void handle(Exchange exchange) {
-    exchange.onLoop(() -> route(exchange));
+    exchange.runOnLoop(() -> route(exchange));
   }
 
   private void route(Exchange exchange) {
     String path = exchange.call().path();
     if (path.equals(HttpCall.MALFORMED)) {
-      exchange.answer(HttpReply.error(400, "400 Bad Request"));
+      exchange.respond(HttpReply.error(400, "400 Bad Request"));
     } else if (!browsers.allowsHost(exchange.call().authority())
         && exchange.tlsSession().isEmpty()) {
-      exchange.answer(
+      exchange.respond(
           HttpReply.error(
               MISDIRECTED,
               "The Host of this request is not in --host-whitelist. Add it there, or use https."));
     } else if (exchange.call().method().equals("OPTIONS")) {
-      exchange.answer(new HttpReply(200, Map.of(), ByteString.EMPTY));
+      exchange.respond(new HttpReply(200, Map.of(), ByteString.EMPTY));
     } else if (!tryRetainBody(exchange)) {
-      exchange.answer(HttpReply.tooManyRequests());
+      exchange.respond(HttpReply.tooManyRequests());
     } else if (isJson(path)) {
       json.handle(exchange);
     } else {
-      byPath.getOrDefault(path, e -> e.answer(HttpReply.notFound())).handle(exchange);
+      byPath.getOrDefault(path, e -> e.respond(HttpReply.notFound())).handle(exchange);
     }
   }
 
@@ -80,8 +80,8 @@ public final class HttpRouter implements Handler {
       return true;
     }
     FairPool.Reservation retained =
-        inbound.openRequests().open(exchange.origin().holder(), exchange::cut);
-    exchange.onOver(retained::release);
+        inbound.openRequests().open(exchange.origin().holder(), exchange::abort);
+    exchange.onFinish(retained::release);
     return retained.tryResize(inbound.retainedCost(2L * length) + objectBytes);
   }
 

@@ -24,23 +24,23 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
 
   private final Http2ConnectionHandler h2;
   private final InboundFlow flow;
-  private final HttpRouter surface;
+  private final HttpRouter router;
 
   /// The stream property that holds the [Http2Exchange.Incoming] of a non-gRPC stream.
-  private final Http2Connection.PropertyKey ours;
+  private final Http2Connection.PropertyKey incomingKey;
 
-  public JsonStreams(Http2ConnectionHandler h2, InboundFlow flow, HttpRouter surface) {
+  public JsonStreams(Http2ConnectionHandler h2, InboundFlow flow, HttpRouter router) {
     super(h2.decoder().frameListener());
     this.h2 = h2;
     this.flow = flow;
-    this.surface = surface;
-    this.ours = h2.connection().newKey();
+    this.router = router;
+    this.incomingKey = h2.connection().newKey();
     h2.connection()
         .addListener(
             new Http2ConnectionAdapter() {
               @Override
               public void onStreamRemoved(Http2Stream stream) {
-                JsonStreams.this.removed(stream);
+                JsonStreams.this.releaseStream(stream);
               }
             });
   }
@@ -53,7 +53,7 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    if (!take(context, streamId, headers, endOfStream)) {
+    if (!tryHandleHeaders(context, streamId, headers, endOfStream)) {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     }
   }
@@ -69,7 +69,7 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    if (!take(context, streamId, headers, endOfStream)) {
+    if (!tryHandleHeaders(context, streamId, headers, endOfStream)) {
       super.onHeadersRead(
           context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
     }
@@ -84,16 +84,16 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
       return super.onDataRead(context, streamId, data, padding, endOfStream);
     }
     int consumed = data.readableBytes() + padding;
-    incoming.body(data, endOfStream);
+    incoming.onData(data, endOfStream);
     return consumed;
   }
 
   /// Handles the headers or trailers of a non-gRPC stream. Returns false if gRPC should get them.
-  private boolean take(
+  private boolean tryHandleHeaders(
       ChannelHandlerContext context, int streamId, Http2Headers headers, boolean endOfStream) {
     Http2Exchange.Incoming known = find(streamId);
     if (known != null) {
-      known.trailers(endOfStream);
+      known.onTrailers(endOfStream);
       return true;
     }
     CharSequence type = headers.get(CONTENT_TYPE);
@@ -104,23 +104,23 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
     if (stream == null) {
       return false;
     }
-    var incoming = new Http2Exchange.Incoming(context, h2, flow, streamId, headers, surface);
-    stream.setProperty(ours, incoming);
+    var incoming = new Http2Exchange.Incoming(context, h2, flow, streamId, headers, router);
+    stream.setProperty(incomingKey, incoming);
     if (endOfStream) {
-      incoming.trailers(true);
+      incoming.onTrailers(true);
     }
     return true;
   }
 
   private Http2Exchange.@Nullable Incoming find(int streamId) {
     Http2Stream stream = h2.connection().stream(streamId);
-    return stream == null ? null : stream.getProperty(ours);
+    return stream == null ? null : stream.getProperty(incomingKey);
   }
 
-  private void removed(Http2Stream stream) {
-    Http2Exchange.Incoming incoming = stream.removeProperty(ours);
+  private void releaseStream(Http2Stream stream) {
+    Http2Exchange.Incoming incoming = stream.removeProperty(incomingKey);
     if (incoming != null) {
-      incoming.removed();
+      incoming.onStreamRemoved();
     }
   }
 }

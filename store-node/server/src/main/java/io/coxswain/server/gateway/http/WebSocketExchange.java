@@ -19,8 +19,8 @@ final class WebSocketExchange extends Exchange {
   private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
 
   private final ChannelHandlerContext context;
-  private Predicate<byte[]> taker = _ -> true;
-  private boolean amidMessage;
+  private Predicate<byte[]> consumer = _ -> true;
+  private boolean midMessage;
 
   WebSocketExchange(HttpCall call, ChannelHandlerContext context) {
     super(call, ClientConnection.of(context.channel()).origin(), context);
@@ -38,9 +38,9 @@ final class WebSocketExchange extends Exchange {
   }
 
   /// Handles each request message after the first.
-  void take(byte[] message) {
-    onLoop(() -> {
-      if (!taker.test(message)) {
+  void onMessage(byte[] message) {
+    runOnLoop(() -> {
+      if (!consumer.test(message)) {
         context.channel().config().setAutoRead(false);
       }
     });
@@ -48,18 +48,18 @@ final class WebSocketExchange extends Exchange {
 
   @Override
   public boolean streamRequestsTo(Predicate<byte[]> next) {
-    taker = next;
+    consumer = next;
     return true;
   }
 
   @Override
-  public void readOn() {
+  public void resumeReading() {
     context.channel().config().setAutoRead(true);
   }
 
   @Override
-  public void writeWhole(HttpReply answer) {
-    writePiece(answer.body(), () -> {});
+  public void writeWhole(HttpReply reply) {
+    writeChunk(reply.body(), () -> {});
     writeEnd();
   }
 
@@ -67,10 +67,10 @@ final class WebSocketExchange extends Exchange {
   public void writeHead(int status, Map<String, String> headers) {}
 
   @Override
-  public void writePiece(ByteString bytes, Runnable written) {
-    boolean first = !amidMessage;
+  public void writeChunk(ByteString bytes, Runnable written) {
+    boolean first = !midMessage;
     boolean last = bytes.endsWith(LINE_END);
-    amidMessage = !last;
+    midMessage = !last;
     ByteBuf text =
         Unpooled.wrappedBuffer(
             bytes.substring(0, bytes.size() - (last ? 1 : 0)).asReadOnlyByteBuffer());
@@ -89,14 +89,14 @@ final class WebSocketExchange extends Exchange {
 
   @Override
   public void writeEnd() {
-    if (amidMessage) {
-      writePiece(LINE_END, () -> {});
+    if (midMessage) {
+      writeChunk(LINE_END, () -> {});
     }
     close(context, WebSocketCloseStatus.NORMAL_CLOSURE);
   }
 
   @Override
-  public void cutOff() {
+  public void abortTransport() {
     var _ = context.close();
   }
 }

@@ -38,7 +38,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   /// subprotocols.
   private static final String BEARER = "Bearer";
 
-  private final HttpRouter surface;
+  private final HttpRouter router;
   private final HeldRequest held;
   private final HttpCall opening;
   private @Nullable WebSocketExchange exchange;
@@ -47,20 +47,20 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   /// it grows.
   private long reservedBytes;
 
-  WebSocketHandler(HttpRouter surface, HeldRequest held, HttpCall opening) {
+  WebSocketHandler(HttpRouter router, HeldRequest held, HttpCall opening) {
     this.held = held;
-    this.surface = surface;
+    this.router = router;
     this.opening = opening;
   }
 
-  static boolean isAskedFor(HttpRequest head) {
+  static boolean isUpgradeRequest(HttpRequest head) {
     return head.method().equals(HttpMethod.GET)
         && head.headers().contains("upgrade", "websocket", true)
         && head.headers().containsValue("connection", "upgrade", true);
   }
 
   /// Returns the error response if the upgrade must be rejected.
-  Optional<HttpReply> objection(Channel connection) {
+  Optional<HttpReply> upgradeRejection(Channel connection) {
     if (!HttpRouter.isJson(opening.path())
         || opening.header("sec-websocket-key").isEmpty()
         || !opening.header("sec-websocket-version").equals(Optional.of("13"))) {
@@ -70,16 +70,16 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
               "A WebSocket request needs a path under /v3/, a Sec-WebSocket-Key and"
                   + " Sec-WebSocket-Version 13."));
     }
-    if (!surface.allowsOrigin(opening)) {
+    if (!router.allowsOrigin(opening)) {
       return Optional.of(HttpReply.error(403, "The Origin of this request is not in --cors."));
     }
-    return surface.inbound().connections().isGuest(connection)
+    return router.inbound().connections().isOverflow(connection)
         ? Optional.of(HttpReply.tooManyRequests())
         : Optional.empty();
   }
 
   /// Replaces the HTTP/1.1 handler with this one, and sends the handshake response.
-  void replace(ChannelHandlerContext http, HttpRequest head) {
+  void upgrade(ChannelHandlerContext http, HttpRequest head) {
     ChannelPipeline pipeline = http.pipeline();
     pipeline.remove(HttpServerKeepAliveHandler.class);
     pipeline.addAfter(http.name(), null, this);
@@ -102,28 +102,28 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
             context.writeAndFlush(new PongWebSocketFrame(Unpooled.copiedBuffer(frame.content())));
       }
       case PingWebSocketFrame _, PongWebSocketFrame _ -> {}
-      default -> take(context, ByteBufUtil.getBytes(frame.content()));
+      default -> onMessage(context, ByteBufUtil.getBytes(frame.content()));
     }
   }
 
   private boolean tryReserve(byte[] message) {
     long cost = message.length + new HttpCall.Body(message).objectBytes();
-    if (cost > reservedBytes && held.admitsMore(cost)) {
+    if (cost > reservedBytes && held.tryReserveMore(cost)) {
       reservedBytes += cost;
     }
     return cost <= reservedBytes;
   }
 
-  private void take(ChannelHandlerContext context, byte[] message) {
+  private void onMessage(ChannelHandlerContext context, byte[] message) {
     if (exchange != null) {
       if (tryReserve(message)) {
-        exchange.take(message);
+        exchange.onMessage(message);
       } else {
         WebSocketExchange.close(context, WebSocketCloseStatus.TRY_AGAIN_LATER);
       }
       return;
     }
-    if (!held.admitsMore((long) ArrivingBody.BYTES_HELD_PER_BYTE * message.length)) {
+    if (!held.tryReserveMore((long) ArrivingBody.BYTES_HELD_PER_BYTE * message.length)) {
       WebSocketExchange.close(context, WebSocketCloseStatus.TRY_AGAIN_LATER);
       return;
     }
@@ -143,13 +143,13 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
                 headers,
                 new HttpCall.Body(message)),
             context);
-    surface.handle(exchange);
+    router.handle(exchange);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     if (exchange != null) {
-      exchange.gone();
+      exchange.markDisconnected();
     }
     context.fireChannelInactive();
   }

@@ -42,19 +42,19 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   private final MethodDescriptor<Q, R> method;
   private final boolean streaming;
   private @Nullable ClientCall<Q, R> call;
-  private @Nullable R answer;
-  private final JsonRange pieces;
+  private @Nullable R response;
+  private final JsonRange rangeSink;
   private boolean begun;
 
-  /// Whether a message is being written. If the call closes meanwhile, [#end] holds its status.
+  /// Whether a message is being written. If the call closes meanwhile, [#closeStatus] holds its status.
   private boolean sending;
 
-  private @Nullable Status end;
+  private @Nullable Status closeStatus;
 
   private JsonCall(Exchange exchange, MethodDescriptor<Q, R> method) {
     this.exchange = exchange;
     this.method = method;
-    this.pieces = new JsonRange(exchange);
+    this.rangeSink = new JsonRange(exchange);
     this.streaming = !method.getType().serverSendsOneMessage();
   }
 
@@ -80,12 +80,12 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     Metadata metadata = metadata();
     ClientCall<Q, R> started =
         session
-            .map(tls -> CallerIdentity.of(metadata, tls).on(services))
+            .map(tls -> CallerIdentity.of(metadata, tls).attachTo(services))
             .orElse(services)
             .newCall(method, CallOptions.DEFAULT);
     call = started;
-    exchange.onGone(() -> started.cancel("the HTTP client disconnected", null));
-    ChunkSink.OPENING.set(pieces); // the call is opened on this thread
+    exchange.onDisconnect(() -> started.cancel("the HTTP client disconnected", null));
+    ChunkSink.OPENING.set(rangeSink); // the call is opened on this thread
     try {
       started.start(this, metadata);
     } finally {
@@ -112,79 +112,80 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
 
   @Override
   public void onReady() {
-    exchange.onLoop(exchange::readOn);
+    exchange.runOnLoop(exchange::resumeReading);
   }
 
   @Override
   public void onMessage(R message) {
     if (streaming) {
-      exchange.onLoop(() -> send(new JsonPieces("{\"result\":", message, "}\n"), this::askForNext));
+      exchange.runOnLoop(
+          () -> send(new JsonPieces("{\"result\":", message, "}\n"), this::requestNext));
     } else {
-      answer = message;
-      askForNext();
+      response = message;
+      requestNext();
     }
   }
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    exchange.onLoop(() -> {
+    exchange.runOnLoop(() -> {
       if (sending) {
-        end = status;
+        closeStatus = status;
       } else {
         finish(status);
       }
     });
   }
 
-  private void askForNext() {
+  private void requestNext() {
     Objects.requireNonNull(call).request(1);
   }
 
   private void send(JsonPieces text, Runnable written) {
     if (!begun) {
       begun = true;
-      exchange.begin(200, Map.of("content-type", HttpReply.JSON));
+      exchange.beginResponse(200, Map.of("content-type", HttpReply.JSON));
     }
     sending = true;
-    exchange.pieces(
+    exchange.sendChunks(
         text,
         _ -> {},
         () -> {
           sending = false;
           written.run();
-          if (!sending && end != null) {
-            finish(end);
+          if (!sending && closeStatus != null) {
+            finish(closeStatus);
           }
         });
   }
 
   private void finish(Status status) {
-    if (pieces.hasBegun()) {
+    if (rangeSink.hasBegun()) {
       if (status.isOk()) {
         exchange.end();
       } else {
-        exchange.cut();
+        exchange.abort();
       }
     } else if (begun) {
       if (!status.isOk()) {
-        exchange.piece(ByteString.copyFromUtf8(errorLine(status)), () -> {});
+        exchange.sendChunk(ByteString.copyFromUtf8(errorLine(status)), () -> {});
       }
       exchange.end();
     } else if (!status.isOk()) {
-      exchange.answer(
+      exchange.respond(
           HttpReply.of(
               HttpStatus.of(status.getCode()),
               HttpReply.JSON,
               streaming ? errorLine(status) : HttpReply.errorBody(status)));
     } else {
-      finish(answer);
+      finish(response);
     }
   }
 
   private void finish(@Nullable R whole) {
-    answer = null; // Lets the printed parts be garbage-collected.
+    response = null; // Lets the printed parts be garbage-collected.
     if (whole == null || whole.getSerializedSize() <= WHOLE_BYTES_MAX) {
-      exchange.answer(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
+      exchange.respond(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
     } else {
       send(new JsonPieces("", whole, ""), exchange::end);
     }

@@ -17,7 +17,7 @@ import java.util.NoSuchElementException;
 final class JsonPieces implements Iterator<ByteString> {
   /// A message up to this size is printed whole. A chunk ends with the part that brings it to this
   /// size.
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private static final int SCALARS_AT_ONCE = 1000;
   private static final Part COMMA = new Part.Text(",");
@@ -62,20 +62,20 @@ final class JsonPieces implements Iterator<ByteString> {
     if (rest.isEmpty()) {
       throw new NoSuchElementException();
     }
-    StringBuilder piece = new StringBuilder();
-    while (!rest.isEmpty() && piece.length() < PIECE_BYTES) {
+    StringBuilder chunk = new StringBuilder();
+    while (!rest.isEmpty() && chunk.length() < CHUNK_BYTES) {
       switch (rest.remove()) {
-        case Part.Text(String text) -> piece.append(text);
-        case Part.Whole(Message message) when message.getSerializedSize() > PIECE_BYTES ->
+        case Part.Text(String text) -> chunk.append(text);
+        case Part.Whole(Message message) when message.getSerializedSize() > CHUNK_BYTES ->
             partsOf(message).reversed().forEach(rest::addFirst);
-        case Part.Whole(Message message) -> piece.append(Json.print(message));
+        case Part.Whole(Message message) -> chunk.append(Json.print(message));
         case Part.Inside(Message message, int front, int back) -> {
           String text = Json.print(message);
-          piece.append(text, front, text.length() - back);
+          chunk.append(text, front, text.length() - back);
         }
       }
     }
-    return ByteString.copyFromUtf8(piece.toString());
+    return ByteString.copyFromUtf8(chunk.toString());
   }
 
   private static List<Part> partsOf(Message message) {
@@ -90,7 +90,7 @@ final class JsonPieces implements Iterator<ByteString> {
             parts.add(new Part.Text("\"%s\":".formatted(field.getName())));
             parts.add(new Part.Whole(inner));
           } else {
-            parts.add(new Part.Inside(only(message, field, value), 1, 1));
+            parts.add(new Part.Inside(withOnlyField(message, field, value), 1, 1));
           }
         });
     parts.add(new Part.Text("}"));
@@ -110,13 +110,13 @@ final class JsonPieces implements Iterator<ByteString> {
         parts.add(new Part.Whole(element));
       } else {
         List<?> some = values.subList(from, Math.min(values.size(), from + atOnce));
-        parts.add(new Part.Inside(only(message, field, some), 1 + begin.length(), 2));
+        parts.add(new Part.Inside(withOnlyField(message, field, some), 1 + begin.length(), 2));
       }
     }
     parts.add(new Part.Text("]"));
   }
 
-  private static Message only(Message message, FieldDescriptor field, Object value) {
+  private static Message withOnlyField(Message message, FieldDescriptor field, Object value) {
     return message.newBuilderForType().setField(field, value).build();
   }
 }

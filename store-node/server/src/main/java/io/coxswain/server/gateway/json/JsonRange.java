@@ -36,26 +36,27 @@ final class JsonRange implements ChunkSink {
     return begun;
   }
 
-  /// @param piece whole fields of a `RangeResponse`, in their order
+  /// @param chunk whole fields of a `RangeResponse`, in their order
   @Override
-  public void send(ByteString piece, Sent sent) {
-    ByteString.Output text = ByteString.newOutput(piece.size());
+  public void send(ByteString chunk, Sent sent) {
+    ByteString.Output text = ByteString.newOutput(chunk.size());
     try {
-      ByteString fields = piece;
+      ByteString fields = chunk;
       if (!begun) {
         begun = true;
-        exchange.begin(200, Map.of("content-type", HttpReply.JSON));
-        bytesLeft = (long) PREFIX_BYTES + piece.asReadOnlyByteBuffer().getInt(1);
-        fields = piece.substring(PREFIX_BYTES);
+        exchange.beginResponse(200, Map.of("content-type", HttpReply.JSON));
+        bytesLeft = (long) PREFIX_BYTES + chunk.asReadOnlyByteBuffer().getInt(1);
+        fields = chunk.substring(PREFIX_BYTES);
       }
-      bytesLeft -= piece.size();
+      bytesLeft -= chunk.size();
       print(RangeResponse.parseFrom(fields), text);
     } catch (InvalidProtocolBufferException impossible) {
       throw new IllegalStateException("a chunk does not end at a field boundary", impossible);
     } catch (IOException impossible) {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
-    exchange.pieces(Exchange.slices(text.toByteString()), sent::progress, () -> sent.done(true));
+    exchange.sendChunks(
+        Exchange.slices(text.toByteString()), sent::progress, () -> sent.done(true));
   }
 
   @Override
@@ -64,7 +65,7 @@ final class JsonRange implements ChunkSink {
   }
 
   @Override
-  public boolean takesAnyMessage() {
+  public boolean acceptsAnyMessage() {
     return false;
   }
 
@@ -75,8 +76,8 @@ final class JsonRange implements ChunkSink {
   }
 
   @Override
-  public void whenTaken(Runnable action) {
-    exchange.onLoop(() -> exchange.onOver(action));
+  public void whenConsumed(Runnable action) {
+    exchange.runOnLoop(() -> exchange.onFinish(action));
   }
 
   private void print(RangeResponse part, ByteString.Output text) throws IOException {
@@ -102,7 +103,7 @@ final class JsonRange implements ChunkSink {
 
   @Override
   public void reset() {
-    exchange.cut();
+    exchange.abort();
   }
 
   @Override

@@ -96,26 +96,26 @@ public final class JsonRoutes implements Handler {
     Optional.ofNullable(METHODS.get(HttpRouter.methodPath(exchange.call().path())))
         .ifPresentOrElse(
             method -> call(exchange, method, Optional.empty()),
-            () -> exchange.answer(HttpReply.error(Status.NOT_FOUND.withDescription("Not Found"))));
+            () -> exchange.respond(HttpReply.error(Status.NOT_FOUND.withDescription("Not Found"))));
   }
 
   /// Returns handlers for Coxswain's own services and for `Range`, with the full method name as the
   /// path, as in grpc-gateway. Unlike etcd's paths, these accept certificate authentication: the
   /// operator has no password, and uses them when a member is at its connection limit.
-  public Map<String, Handler> byName(List<ServerServiceDefinition> own) {
+  public Map<String, Handler> handlersByMethodName(List<ServerServiceDefinition> own) {
     return Stream.<MethodDescriptor<?, ?>>concat(
             own.stream().flatMap(service -> service.getServiceDescriptor().getMethods().stream()),
             Stream.of(KVGrpc.getRangeMethod()))
         .collect(
             Collectors.toMap(
                 method -> "/" + method.getFullMethodName(),
-                method -> exchange -> call(exchange, method, naming(exchange))));
+                method -> exchange -> call(exchange, method, authenticatingSession(exchange))));
   }
 
   /// Returns the TLS session if its certificate may authenticate the request. Requests with an
   /// `Origin` header are excluded, because a browser presents its certificate on behalf of any web
   /// page.
-  private Optional<SSLSession> naming(Exchange exchange) {
+  private Optional<SSLSession> authenticatingSession(Exchange exchange) {
     return exchange
         .tlsSession()
         .filter(_ -> byCertificate && exchange.call().header("origin").isEmpty());
@@ -126,7 +126,7 @@ public final class JsonRoutes implements Handler {
     if (exchange.call().method().equals("POST")) {
       JsonCall.of(exchange, method).start(services, session);
     } else {
-      exchange.answer(HttpReply.error(Status.UNIMPLEMENTED.withDescription("Method Not Allowed")));
+      exchange.respond(HttpReply.error(Status.UNIMPLEMENTED.withDescription("Method Not Allowed")));
     }
   }
 }

@@ -44,13 +44,13 @@ final class ProtoJsonReader {
     }
     Set<FieldDescriptor> seen = new HashSet<>();
     while (json.nextToken() != JsonToken.END_OBJECT) {
-      String name = scalars.wellFormed(json.currentName());
+      String name = scalars.requireWellFormed(json.currentName());
       Optional<FieldDescriptor> field = find(message.getDescriptorForType(), name);
       json.nextToken();
       if (field.isEmpty()) {
         json.skipChildren();
       } else if (!seen.add(field.get())) {
-        throw scalars.refused("duplicate field \"%s\"".formatted(name));
+        throw scalars.parseError("duplicate field \"%s\"".formatted(name));
       } else if (json.currentToken() != JsonToken.VALUE_NULL) {
         readField(field.get(), message);
       }
@@ -74,7 +74,7 @@ final class ProtoJsonReader {
     }
     OneofDescriptor choice = field.getContainingOneof();
     if (choice != null && message.hasOneof(choice)) {
-      throw scalars.refused("oneof %s is already set".formatted(choice.getFullName()));
+      throw scalars.parseError("oneof %s is already set".formatted(choice.getFullName()));
     }
     value(field, message).ifPresent(value -> message.setField(field, value));
   }
@@ -92,7 +92,7 @@ final class ProtoJsonReader {
 
   private void expect(JsonToken token) throws IOException {
     if (json.currentToken() != token) {
-      throw scalars.refused("unexpected token " + scalars.shown());
+      throw scalars.parseError("unexpected token " + scalars.tokenExcerpt());
     }
   }
 }

@@ -43,13 +43,14 @@ final class ProtoJsonScalars {
   Optional<Object> read(FieldDescriptor field) throws IOException {
     return switch (field.getType()) {
       case BOOL -> Optional.of(bool(field));
-      case STRING -> Optional.of(wellFormed(text(field)));
+      case STRING -> Optional.of(requireWellFormed(text(field)));
       case BYTES -> Optional.of(bytes(field));
-      case ENUM -> constant(field);
-      case INT32, SINT32, SFIXED32 -> Optional.of((int) whole(field, Integer.SIZE - 1, true));
-      case UINT32, FIXED32 -> Optional.of((int) whole(field, Integer.SIZE, false));
-      case INT64, SINT64, SFIXED64 -> Optional.of(whole(field, Long.SIZE - 1, true));
-      case UINT64, FIXED64 -> Optional.of(whole(field, Long.SIZE, false));
+      case ENUM -> enumValue(field);
+      case INT32, SINT32, SFIXED32 ->
+          Optional.of((int) parseInteger(field, Integer.SIZE - 1, true));
+      case UINT32, FIXED32 -> Optional.of((int) parseInteger(field, Integer.SIZE, false));
+      case INT64, SINT64, SFIXED64 -> Optional.of(parseInteger(field, Long.SIZE - 1, true));
+      case UINT64, FIXED64 -> Optional.of(parseInteger(field, Long.SIZE, false));
       case FLOAT, DOUBLE, GROUP, MESSAGE ->
           throw new IllegalStateException("no etcd request has a field of this type: " + field);
     };
@@ -72,8 +73,8 @@ final class ProtoJsonScalars {
   /// Ignores line breaks. Go ignores them too, but can mistake them for missing padding.
   private ByteString bytes(FieldDescriptor field) throws IOException {
     String text = text(field);
-    boolean broken = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
-    String encoded = broken ? text.replace("\n", "").replace("\r", "") : text;
+    boolean hasLineBreaks = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
+    String encoded = hasLineBreaks ? text.replace("\n", "").replace("\r", "") : text;
     boolean forUrls = encoded.indexOf('-') >= 0 || encoded.indexOf('_') >= 0;
     Base64.Decoder decoder = forUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
     try {
@@ -83,29 +84,29 @@ final class ProtoJsonScalars {
     }
   }
 
-  private Optional<Object> constant(FieldDescriptor field) throws IOException {
+  private Optional<Object> enumValue(FieldDescriptor field) throws IOException {
     EnumDescriptor constants = field.getEnumType();
     if (json.currentToken() == JsonToken.VALUE_STRING) {
       return Optional.ofNullable(constants.findValueByName(json.getText()));
     }
-    int number = (int) whole(field, Integer.SIZE - 1, true);
+    int number = (int) parseInteger(field, Integer.SIZE - 1, true);
     return Optional.of(constants.findValueByNumberCreatingIfUnknown(number));
   }
 
   /// @param bits the type's width, excluding the sign bit
-  private long whole(FieldDescriptor field, int bits, boolean signed) throws IOException {
+  private long parseInteger(FieldDescriptor field, int bits, boolean signed) throws IOException {
     boolean quoted = json.currentToken() == JsonToken.VALUE_STRING;
     if (!quoted && !json.currentToken().isNumeric()) {
       throw invalid(field);
     }
-    BigInteger number = whole(json.getText()).orElseThrow(() -> invalid(field));
+    BigInteger number = parseInteger(json.getText()).orElseThrow(() -> invalid(field));
     if (number.bitLength() > bits || (!signed && number.signum() < 0)) {
       throw invalid(field);
     }
     return number.longValue();
   }
 
-  private static Optional<BigInteger> whole(String text) {
+  private static Optional<BigInteger> parseInteger(String text) {
     if (text.length() > NUMBER_CHARS_MAX || !NUMBER.matcher(text).matches()) {
       return Optional.empty();
     }
@@ -126,22 +127,22 @@ final class ProtoJsonScalars {
 
   /// Returns `text`, or throws if it has an unpaired surrogate, which a protobuf string cannot
   /// hold.
-  String wellFormed(String text) throws InvalidProtocolBufferException {
+  String requireWellFormed(String text) throws InvalidProtocolBufferException {
     if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-      throw refused("invalid escape code in string");
+      throw parseError("invalid escape code in string");
     }
     return text;
   }
 
   /// Returns the current token, truncated for an error message.
-  String shown() throws IOException {
+  String tokenExcerpt() throws IOException {
     String text = json.getText();
     String part = text.substring(0, Math.min(text.length(), SHOWN_CHARS_MAX));
     return json.currentToken() == JsonToken.VALUE_STRING ? "\"" + part + "\"" : part;
   }
 
   /// Returns an error in Go's format, with the line and column.
-  InvalidProtocolBufferException refused(String why) {
+  InvalidProtocolBufferException parseError(String why) {
     JsonLocation place = json.currentTokenLocation();
     return new InvalidProtocolBufferException(
         "proto: (line %d:%d): %s".formatted(place.getLineNr(), place.getColumnNr(), why));
@@ -149,10 +150,12 @@ final class ProtoJsonScalars {
 
   private InvalidProtocolBufferException invalid(FieldDescriptor field) {
     try {
-      return refused(
+      return parseError(
           "invalid value for %s field %s: %s"
               .formatted(
-                  field.getType().name().toLowerCase(Locale.ROOT), field.getJsonName(), shown()));
+                  field.getType().name().toLowerCase(Locale.ROOT),
+                  field.getJsonName(),
+                  tokenExcerpt()));
     } catch (IOException unreadable) {
       return new InvalidProtocolBufferException(unreadable);
     }

@@ -38,15 +38,15 @@ public final class ArrivingBody {
     }
     bytes.writeBytes(data);
     if (last) {
-      arrival.isComplete(target);
+      arrival.markComplete(target);
     } else if (bytes.isReadable()) {
-      arrival.holds(bytes.readableBytes(), announced);
+      arrival.recordPartial(bytes.readableBytes(), announced);
     }
     return true;
   }
 
   /// Returns the received bytes and empties the buffer. Their memory stays reserved until
-  /// [#isOver()].
+  /// [#release()].
   public ByteBuf take() {
     ByteBuf whole = bytes.copy();
     bytes.clear().capacity(0);
@@ -54,8 +54,8 @@ public final class ArrivingBody {
   }
 
   /// Releases the memory after the request was served or rejected, or its client disconnected.
-  public void isOver() {
+  public void release() {
     bytes.clear().capacity(0);
-    arrival.isOver();
+    arrival.release();
   }
 }

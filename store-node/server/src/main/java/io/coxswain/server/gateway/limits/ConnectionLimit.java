@@ -58,10 +58,10 @@ public final class ConnectionLimit {
   /// long.
   private static final int STUCK_MILLIS_MAX = 30_000;
 
-  private static final int GUESTS_MAX = 32;
-  private static final long GUEST_SECONDS_MAX = 5;
+  private static final int OVERFLOW_MAX = 32;
+  private static final long OVERFLOW_SECONDS_MAX = 5;
 
-  private static final long LOOK_SECONDS = 1;
+  private static final long CHECK_INTERVAL_SECONDS = 1;
 
   private final Ledger memory;
 
@@ -73,10 +73,10 @@ public final class ConnectionLimit {
   private final StreamBudget calls;
   private final AtomicLong accepted = new AtomicLong();
   private final OpenConnections<Channel> open = new OpenConnections<>();
-  private final Set<Channel> guests = ConcurrentHashMap.newKeySet();
+  private final Set<Channel> overflow = ConcurrentHashMap.newKeySet();
 
   /// Whether the warning about rejected connections has been logged.
-  private final AtomicBoolean refusing = new AtomicBoolean();
+  private final AtomicBoolean warned = new AtomicBoolean();
 
   ConnectionLimit(Ledger memory, Clock clock, Users users, Pacing pacing) {
     this.pacing = pacing;
@@ -91,34 +91,34 @@ public final class ConnectionLimit {
 
   /// Returns a factory for listening channels whose connections count against this limit.
   ///
-  /// @param guests whether to accept overflow connections, which requires a port that serves
+  /// @param allowOverflow whether to accept overflow connections, which requires a port that serves
   ///     HTTP/1.1
-  public ChannelFactory<ServerChannel> guarding(
-      Class<? extends ServerChannel> kind, boolean guests) {
+  public ChannelFactory<ServerChannel> channelFactory(
+      Class<? extends ServerChannel> kind, boolean allowOverflow) {
     ChannelFactory<? extends ServerChannel> plain = new ReflectiveChannelFactory<>(kind);
     return () -> {
       ServerChannel listening = plain.newChannel();
-      listening.pipeline().addLast(new Door(guests));
+      listening.pipeline().addLast(new Door(allowOverflow));
       return listening;
     };
   }
 
   /// Returns the number of open connections, excluding overflow connections.
-  public int open() {
+  public int openCount() {
     return open.size();
   }
 
   /// Returns the current connection limit, which varies with the free memory.
   public long max() {
-    return Math.max(1, Math.min(fileDescriptors, byMemory()));
+    return Math.max(1, Math.min(fileDescriptors, maxByMemory()));
   }
 
-  private long byMemory() {
+  private long maxByMemory() {
     return (bytesMax() - calls.used()) / BYTES_EACH;
   }
 
   private long bytesMax() {
-    long leftByKeys = memory.bytesMax(Share.KEY_INDEX) - memory.taken(Share.KEY_INDEX);
+    long leftByKeys = memory.bytesMax(Share.KEY_INDEX) - memory.used(Share.KEY_INDEX);
     return Math.max(leftByKeys, memory.plan().heapBytes() / HEAP_DIVISOR);
   }
 
@@ -142,25 +142,25 @@ public final class ConnectionLimit {
             : "");
   }
 
-  private boolean makeRoomFor(Holder newcomer) {
+  private boolean tryEvictFor(Holder newcomer) {
     Optional<Channel> evicted = open.evictFor(newcomer);
     evicted.ifPresent(connection -> {
       warn(connection);
-      breakOff(connection);
+      abort(connection);
     });
     return evicted.isPresent();
   }
 
   /// Whether the connection was accepted beyond the limit, and so must close after its first
   /// response.
-  public boolean isGuest(Channel connection) {
-    return guests.contains(connection);
+  public boolean isOverflow(Channel connection) {
+    return overflow.contains(connection);
   }
 
   /// Returns false and logs a warning for an overflow connection. The caller must then close it
   /// without sending anything, so that gRPC clients back off.
-  public boolean mayStay(Channel connection) {
-    if (isGuest(connection)) {
+  public boolean tryAdmitHttp2(Channel connection) {
+    if (isOverflow(connection)) {
       warn(connection);
       return false;
     }
@@ -173,18 +173,18 @@ public final class ConnectionLimit {
   }
 
   /// Aborts every connection. The result completes when all are closed.
-  public Future<Void> breakAll() {
+  public Future<Void> abortAll() {
     ChannelGroup all = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     all.addAll(open.all());
-    all.addAll(guests);
-    all.forEach(ConnectionLimit::breakOff);
+    all.addAll(overflow);
+    all.forEach(ConnectionLimit::abort);
     return all.newCloseFuture();
   }
 
   /// Closes a connection abruptly, like a network failure, so that the client reconnects. With a
   /// normal close, gRPC waits for as long as the client keeps a stream open. Cancelling the streams
   /// is no alternative, because the Go client treats that as permanent, even for watches.
-  private static void breakOff(Channel connection) {
+  private static void abort(Channel connection) {
     if (connection.isRegistered()) {
       connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));
     } else {
@@ -195,24 +195,24 @@ public final class ConnectionLimit {
               new ChannelInitializer<>() {
                 @Override
                 protected void initChannel(Channel registered) {
-                  breakOff(registered);
+                  abort(registered);
                 }
               });
     }
   }
 
-  private void left(Channel connection) {
-    guests.remove(connection);
+  private void onClosed(Channel connection) {
+    overflow.remove(connection);
     open.remove(connection);
     if (open.size() < max() / 10 * 9) {
-      refusing.set(false);
+      warned.set(false);
     }
   }
 
   /// Logs one warning until a tenth of the limit is free again, so that connection churn cannot
   /// flood the logs.
   private void warn(Channel refused) {
-    if (refusing.compareAndSet(false, true)) {
+    if (warned.compareAndSet(false, true)) {
       LOG.atWarn()
           .addKeyValue("address", refused.remoteAddress())
           .addKeyValue(
@@ -220,7 +220,7 @@ public final class ConnectionLimit {
               "%d client connections are open, and this member has no %s for more"
                   .formatted(
                       open.size(),
-                      byMemory() < fileDescriptors ? "memory" : "file descriptors (ulimit -n)"))
+                      maxByMemory() < fileDescriptors ? "memory" : "file descriptors (ulimit -n)"))
           .addKeyValue("remedy", "raise that limit, or make clients share connections")
           .log("rejected a client connection");
     }
@@ -233,17 +233,17 @@ public final class ConnectionLimit {
           .addKeyValue("connections", surplus)
           .log("closing client connections because the key index needs their memory");
       for (long i = 0; i < surplus; i++) {
-        open.evict().ifPresent(ConnectionLimit::breakOff);
+        open.evict().ifPresent(ConnectionLimit::abort);
       }
     }
   }
 
   /// Applies the limit to each accepted connection, before any other handler sees it.
   private final class Door extends ChannelInboundHandlerAdapter {
-    private final int guestsMax;
+    private final int overflowMax;
 
-    Door(boolean guests) {
-      guestsMax = guests ? GUESTS_MAX : 0;
+    Door(boolean allowOverflow) {
+      overflowMax = allowOverflow ? OVERFLOW_MAX : 0;
     }
 
     /// Counts a connection until it is closed, or closes it.
@@ -251,15 +251,15 @@ public final class ConnectionLimit {
     public void channelRead(ChannelHandlerContext listening, Object message) {
       Channel connection = (Channel) message;
       Holder holder = initialHolder(connection);
-      if (open.size() < max() || makeRoomFor(holder)) {
+      if (open.size() < max() || tryEvictFor(holder)) {
         open.add(connection, holder);
-      } else if (guests.size() < guestsMax) {
-        guests.add(connection);
+      } else if (overflow.size() < overflowMax) {
+        overflow.add(connection);
         Runnable close =
             () -> {
               var _ = connection.close();
             };
-        var _ = listening.executor().schedule(close, GUEST_SECONDS_MAX, TimeUnit.SECONDS);
+        var _ = listening.executor().schedule(close, OVERFLOW_SECONDS_MAX, TimeUnit.SECONDS);
       } else {
         warn(connection);
         connection.unsafe().closeForcibly(); // it has no event loop yet
@@ -271,7 +271,7 @@ public final class ConnectionLimit {
           users,
           pacing,
           user -> open.reassign(connection, user));
-      var _ = connection.closeFuture().addListener(_ -> left(connection));
+      var _ = connection.closeFuture().addListener(_ -> onClosed(connection));
       if (Epoll.isAvailable()) {
         connection.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
         connection.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, STUCK_MILLIS_MAX);
@@ -282,12 +282,15 @@ public final class ConnectionLimit {
     /// Starts the periodic check that closes connections when the key index needs their memory.
     @Override
     public void channelActive(ChannelHandlerContext listening) {
-      Future<?> looking =
+      Future<?> checks =
           listening
               .executor()
               .scheduleWithFixedDelay(
-                  ConnectionLimit.this::closeSurplus, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-      var _ = listening.channel().closeFuture().addListener(_ -> looking.cancel(false));
+                  ConnectionLimit.this::closeSurplus,
+                  CHECK_INTERVAL_SECONDS,
+                  CHECK_INTERVAL_SECONDS,
+                  TimeUnit.SECONDS);
+      var _ = listening.channel().closeFuture().addListener(_ -> checks.cancel(false));
       listening.fireChannelActive();
     }
   }

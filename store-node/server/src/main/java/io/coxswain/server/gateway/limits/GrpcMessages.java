@@ -15,7 +15,7 @@ public final class GrpcMessages {
   /// Scans the next bytes of the stream without consuming them.
   ///
   /// @return the bytes received of the message that is still incomplete, or 0
-  public long incompleteAfter(ByteBuf data) {
+  public long scan(ByteBuf data) {
     int at = data.readerIndex();
     while (at < data.writerIndex()) {
       if (prefixSeen < PREFIX_BYTES) {
@@ -37,7 +37,7 @@ public final class GrpcMessages {
 
   /// Returns the full length of the incomplete message with its prefix, or 0 until the prefix has
   /// arrived.
-  public long announced() {
+  public long declaredBytes() {
     return prefixSeen < PREFIX_BYTES ? 0 : PREFIX_BYTES + length;
   }
 }

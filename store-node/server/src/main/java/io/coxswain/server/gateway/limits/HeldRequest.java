@@ -19,7 +19,7 @@ public final class HeldRequest {
   }
 
   /// @return false if there is no memory for the request
-  public boolean admits(HttpRequest head) {
+  public boolean tryReserve(HttpRequest head) {
     release();
     if (connection.isOpen()) {
       slot =
@@ -32,12 +32,12 @@ public final class HeldRequest {
                     var _ = connection.close();
                   });
     }
-    return admitsMore(StreamLimit.bytesOf(head.headers()) + head.uri().length());
+    return tryReserveMore(StreamLimit.bytesOf(head.headers()) + head.uri().length());
   }
 
   /// Adds to the request's reservation, or returns false. The first [StreamLimit#FIRST_BYTES] are
   /// covered by the connection's fixed cost.
-  public boolean admitsMore(long bytes) {
+  public boolean tryReserveMore(long bytes) {
     long beyond = bytes - StreamLimit.FIRST_BYTES;
     if (beyond <= 0) {
       return true;

@@ -36,7 +36,7 @@ public final class InboundBudget {
   private static final long WAIT_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   /// While others need the memory, a request that receives no data for this long is rejected.
-  private static final long SILENCE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
+  private static final long IDLE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
 
   /// After this time a complete request counts only against [#openRequests()], so that long calls
   /// do not block admission.
@@ -126,7 +126,7 @@ public final class InboundBudget {
         each.end();
       } else if (each.state == State.ADMITTED
           && !waiting.isEmpty()
-          && now - each.sinceNanos >= SILENCE_NANOS_MAX) {
+          && now - each.sinceNanos >= IDLE_NANOS_MAX) {
         each.refuse();
       }
     }
@@ -141,12 +141,12 @@ public final class InboundBudget {
   /// Evicts the largest holder's slow requests when a smaller holder waits. This catches senders
   /// that trickle bytes and so never hit the idle timeout.
   private void evictSlowSenders(long now) {
-    for (Arrival next : waiting.lines().stream().map(SequencedSet::getFirst).toList()) {
+    for (Arrival next : waiting.holderQueues().stream().map(SequencedSet::getFirst).toList()) {
       long level = admittedBytes.heldBy(next.holder) + next.cost();
       for (Arrival slow : List.copyOf(admittedBytes.itemsOfLargestAbove(level))) {
         if (next.state != State.WAITING
-            || now - next.sinceNanos < SILENCE_NANOS_MAX
-            || now - slow.admittedNanos < SILENCE_NANOS_MAX) {
+            || now - next.sinceNanos < IDLE_NANOS_MAX
+            || now - slow.admittedNanos < IDLE_NANOS_MAX) {
           break;
         }
         if (slow.state == State.SERVED) {
@@ -161,7 +161,7 @@ public final class InboundBudget {
   /// When small requests fill the share, rejects those that have stalled, and then the newest of the largest holder.
   private void makeRoomFor(Arrival last) {
     while (isOverdrawn() && (last.state == State.FREE || last.state == State.WAITING)) {
-      if (!free.isEmpty() && clock.nanoTime() - free.getFirst().sinceNanos >= SILENCE_NANOS_MAX) {
+      if (!free.isEmpty() && clock.nanoTime() - free.getFirst().sinceNanos >= IDLE_NANOS_MAX) {
         free.getFirst().refuse();
       } else {
         SequencedSet<Arrival> larger =
@@ -175,23 +175,23 @@ public final class InboundBudget {
   /// small requests keep the other half.
   private boolean isOverdrawn() {
     long all = memory.bytesMax(Share.REQUESTS);
-    long byOne = Math.max(0, admittedBytes.total() - all / 2);
-    return memory.taken(Share.REQUESTS) - byOne > all;
+    long oversizedExcess = Math.max(0, admittedBytes.total() - all / 2);
+    return memory.used(Share.REQUESTS) - oversizedExcess > all;
   }
 
   private void admitNext() {
-    for (Arrival next = nextThatFits(); next != null; next = nextThatFits()) {
+    for (Arrival next = pollIfFits(); next != null; next = pollIfFits()) {
       next.admit();
-      next.sender.resume(next.announced);
+      next.sender.resume(next.declaredBytes);
     }
   }
 
-  private @Nullable Arrival nextThatFits() {
+  private @Nullable Arrival pollIfFits() {
     Arrival next = waiting.peek();
     if (next == null || !fits(next.cost())) {
       return null;
     }
-    waiting.served(next.holder, next);
+    waiting.markServed(next.holder, next);
     return next;
   }
 
@@ -206,8 +206,8 @@ public final class InboundBudget {
     private final int heldPerByte;
     private final Sender sender;
     private State state = State.FREE;
-    private long announced;
-    private long booked;
+    private long declaredBytes;
+    private long reservedBytes;
     private long sinceNanos;
     private long admittedNanos;
 
@@ -219,16 +219,16 @@ public final class InboundBudget {
 
     /// Records that `bytes` of an incomplete request have arrived in total.
     ///
-    /// @param all the request's full length
-    public void holds(long bytes, long all) {
+    /// @param totalBytes the request's full length
+    public void recordPartial(long bytes, long totalBytes) {
       synchronized (InboundBudget.this) {
         if (state == State.SERVED) {
           end(); // this is the next message of the stream
         }
         switch (state) {
-          case FREE -> begin(bytes, all);
+          case FREE -> begin(bytes, totalBytes);
           case WAITING -> {
-            book(bytes * heldPerByte);
+            setReservedBytes(bytes * heldPerByte);
             makeRoomFor(this);
           }
           case ADMITTED -> sinceNanos = clock.nanoTime();
@@ -242,7 +242,7 @@ public final class InboundBudget {
     /// against [#openRequests()].
     ///
     /// @param target the gRPC method or HTTP path
-    public void isComplete(CharSequence target) {
+    public void markComplete(CharSequence target) {
       synchronized (InboundBudget.this) {
         if (state == State.ADMITTED && !WaitingRoutes.contains(target)) {
           state = State.SERVED;
@@ -254,7 +254,7 @@ public final class InboundBudget {
     }
 
     /// Releases the memory after the request was served or its client disconnected. Idempotent.
-    public void isOver() {
+    public void release() {
       synchronized (InboundBudget.this) {
         end();
       }
@@ -265,21 +265,21 @@ public final class InboundBudget {
       if (state == State.ENDED) {
         return;
       }
-      leave();
+      unregister();
       state = State.FREE;
       admitNext();
     }
 
     private void refuse() {
       if (state != State.ENDED) {
-        leave();
+        unregister();
         state = State.ENDED;
         sender.refuse();
         admitNext();
       }
     }
 
-    private void leave() {
+    private void unregister() {
       switch (state) {
         case FREE -> free.remove(this);
         case WAITING -> waiting.remove(holder, this);
@@ -289,28 +289,29 @@ public final class InboundBudget {
         }
         case ENDED -> {}
       }
-      book(0);
+      setReservedBytes(0);
     }
 
-    private void begin(long bytes, long all) {
-      announced = Math.min(all, bodyBytesMax); // A longer request is rejected when it is read.
+    private void begin(long bytes, long totalBytes) {
+      declaredBytes =
+          Math.min(totalBytes, bodyBytesMax); // A longer request is rejected when it is read.
       sinceNanos = clock.nanoTime();
       free.remove(this);
       free.add(this);
-      book(bytes * heldPerByte);
-      if (all > WINDOW_BYTES) {
-        askForTurn();
+      setReservedBytes(bytes * heldPerByte);
+      if (totalBytes > WINDOW_BYTES) {
+        requestAdmission();
       }
       if (state != State.ADMITTED) {
         makeRoomFor(this);
       }
     }
 
-    private void askForTurn() {
+    private void requestAdmission() {
       free.remove(this);
       if (waiting.isEmpty() && fits(cost())) {
         admit();
-        sender.resume(announced);
+        sender.resume(declaredBytes);
       } else {
         state = State.WAITING;
         waiting.add(holder, this);
@@ -324,20 +325,20 @@ public final class InboundBudget {
       admitted.add(this);
       admittedNanos = sinceNanos;
       admittedBytes.set(holder, this, cost());
-      book(cost());
+      setReservedBytes(cost());
     }
 
     private long cost() {
-      return announced * heldPerByte;
+      return declaredBytes * heldPerByte;
     }
 
-    private void book(long bytes) {
-      if (bytes > booked) {
-        memory.take(Share.REQUESTS, bytes - booked);
+    private void setReservedBytes(long bytes) {
+      if (bytes > reservedBytes) {
+        memory.reserve(Share.REQUESTS, bytes - reservedBytes);
       } else {
-        memory.giveBack(Share.REQUESTS, booked - bytes);
+        memory.release(Share.REQUESTS, reservedBytes - bytes);
       }
-      booked = bytes;
+      reservedBytes = bytes;
       unadmittedBytes.set(holder, this, state == State.ADMITTED ? 0 : bytes);
     }
   }

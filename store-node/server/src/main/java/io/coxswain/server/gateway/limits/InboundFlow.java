@@ -24,17 +24,17 @@ public final class InboundFlow implements Http2LocalFlowController {
   private final Http2LocalFlowController netty;
 
   /// The stream property that holds the credit withheld from a paused stream, in bytes.
-  private final Http2Connection.PropertyKey owed;
+  private final Http2Connection.PropertyKey withheldCreditKey;
 
   private InboundFlow(Http2ConnectionHandler h2) {
     this.h2 = h2;
     this.connection = h2.connection();
     this.netty = connection.local().flowController();
-    this.owed = connection.newKey();
+    this.withheldCreditKey = connection.newKey();
   }
 
   /// Replaces the connection's flow controller with a new instance.
-  public static InboundFlow of(Http2ConnectionHandler h2) {
+  public static InboundFlow install(Http2ConnectionHandler h2) {
     InboundFlow flow = new InboundFlow(h2);
     h2.connection().local().flowController(flow);
     return flow;
@@ -48,32 +48,32 @@ public final class InboundFlow implements Http2LocalFlowController {
     return new InboundBudget.Sender() {
       @Override
       public void pause() {
-        connection.stream(streamId).setProperty(owed, 0);
+        connection.stream(streamId).setProperty(withheldCreditKey, 0);
       }
 
       @Override
       public void resume(long bytes) {
-        onStream(
+        runIfOpen(
             context,
             streamId,
             stream -> {
-              letGoOn(stream, bytes);
+              resumeStream(stream, bytes);
               context.flush();
             });
       }
 
       @Override
       public void refuse() {
-        onStream(context, streamId, _ -> refuse.run());
+        runIfOpen(context, streamId, _ -> refuse.run());
       }
     };
   }
 
   private interface StreamAction {
-    void on(Http2Stream stream) throws Http2Exception;
+    void apply(Http2Stream stream) throws Http2Exception;
   }
 
-  private void onStream(ChannelHandlerContext context, int streamId, StreamAction action) {
+  private void runIfOpen(ChannelHandlerContext context, int streamId, StreamAction action) {
     context
         .executor()
         .execute(() -> {
@@ -82,15 +82,15 @@ public final class InboundFlow implements Http2LocalFlowController {
             return;
           }
           try {
-            action.on(stream);
+            action.apply(stream);
           } catch (Http2Exception broken) {
             h2.onError(context, false, broken);
           }
         });
   }
 
-  private void letGoOn(Http2Stream stream, long bytes) throws Http2Exception {
-    Integer credit = stream.removeProperty(owed);
+  private void resumeStream(Http2Stream stream, long bytes) throws Http2Exception {
+    Integer credit = stream.removeProperty(withheldCreditKey);
     int wider = Math.toIntExact(bytes) - netty.initialWindowSize(stream);
     if (wider > 0) {
       netty.incrementWindowSize(stream, wider);
@@ -103,11 +103,11 @@ public final class InboundFlow implements Http2LocalFlowController {
   /// @param stream null if it was reset while the client was still sending
   @Override
   public boolean consumeBytes(@Nullable Http2Stream stream, int bytes) throws Http2Exception {
-    Integer credit = stream == null ? null : stream.getProperty(owed);
+    Integer credit = stream == null ? null : stream.getProperty(withheldCreditKey);
     if (stream == null || credit == null) {
       return netty.consumeBytes(stream, bytes);
     }
-    stream.setProperty(owed, credit + bytes);
+    stream.setProperty(withheldCreditKey, credit + bytes);
     return false;
   }
 

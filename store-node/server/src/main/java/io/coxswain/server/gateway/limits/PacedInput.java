@@ -60,7 +60,7 @@ public final class PacedInput extends ChannelDuplexHandler {
 
   /// Records a new stream. This handler is added to the pipeline only once [Pacing#isShared()] is
   /// true.
-  void opened(@Nullable CharSequence path) {
+  void onStreamOpened(@Nullable CharSequence path) {
     pacing.charge(holder.get(), Work.INPUT, 0);
     streamsInRead++;
     renewsLeases |= KEEP_ALIVE.contentEquals(path);
@@ -72,7 +72,7 @@ public final class PacedInput extends ChannelDuplexHandler {
   }
 
   /// Notes that a stream was rejected for lack of memory.
-  public void rejected() {
+  public void onStreamRejected() {
     rejected = true;
   }
 

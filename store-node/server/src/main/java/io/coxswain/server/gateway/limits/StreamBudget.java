@@ -126,7 +126,7 @@ public final class StreamBudget {
       channel
           .eventLoop()
           .execute(() -> {
-            if (!closed && !(anonymous && moveToUser())) {
+            if (!closed && !(anonymous && tryMoveToUser())) {
               abort.run();
             }
           });
@@ -134,7 +134,7 @@ public final class StreamBudget {
 
     /// Moves an anonymous call to its user's share, if it has a user by this time. The client may
     /// have logged in, or this member may have applied the login that issued its token.
-    private boolean moveToUser() {
+    private boolean tryMoveToUser() {
       ClientConnection client = ClientConnection.of(channel);
       client.identify(token);
       Holder holder = client.origin().holder();

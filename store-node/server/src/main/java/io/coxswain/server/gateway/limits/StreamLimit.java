@@ -32,20 +32,20 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
   private final ConnectionLimit connections;
 
   /// The stream property that holds its [StreamBudget.Slot].
-  private final Http2Connection.PropertyKey booked;
+  private final Http2Connection.PropertyKey slotKey;
 
   private StreamLimit(
       Http2FrameListener next, Http2ConnectionHandler h2, ConnectionLimit connections) {
     super(next);
     this.h2 = h2;
     this.connections = connections;
-    this.booked = h2.connection().newKey();
+    this.slotKey = h2.connection().newKey();
     h2.connection()
         .addListener(
             new Http2ConnectionAdapter() {
               @Override
               public void onStreamRemoved(Http2Stream stream) {
-                StreamBudget.Slot slot = stream.removeProperty(booked);
+                StreamBudget.Slot slot = stream.removeProperty(slotKey);
                 if (slot != null) {
                   slot.close();
                 }
@@ -55,7 +55,7 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
 
   /// Installs the limit. Call it after all other frame listeners are installed, so that it runs
   /// first.
-  public static void guard(Http2ConnectionHandler h2, ConnectionLimit connections) {
+  public static void install(Http2ConnectionHandler h2, ConnectionLimit connections) {
     h2.decoder().frameListener(new StreamLimit(h2.decoder().frameListener(), h2, connections));
   }
 
@@ -67,7 +67,7 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    if (admits(context, streamId, headers)) {
+    if (admitOrRefuse(context, streamId, headers)) {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     }
   }
@@ -83,15 +83,15 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    if (admits(context, streamId, headers)) {
+    if (admitOrRefuse(context, streamId, headers)) {
       super.onHeadersRead(
           context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
     }
   }
 
-  private boolean admits(ChannelHandlerContext context, int streamId, Http2Headers headers) {
+  private boolean admitOrRefuse(ChannelHandlerContext context, int streamId, Http2Headers headers) {
     Http2Stream stream = h2.connection().stream(streamId);
-    if (stream == null || stream.getProperty(booked) != null) {
+    if (stream == null || stream.getProperty(slotKey) != null) {
       return true; // these are trailers
     }
     boolean first = h2.connection().numActiveStreams() <= 1;
@@ -103,11 +103,11 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
                 context.channel(),
                 headers::get,
                 () -> StreamResets.reset(h2, context, streamId, Http2Error.INTERNAL_ERROR));
-    stream.setProperty(booked, slot);
+    stream.setProperty(slotKey, slot);
     PacedInput input = ClientConnection.of(context.channel()).input();
-    input.opened(headers.path());
+    input.onStreamOpened(headers.path());
     if (!slot.tryGrow(bytes)) {
-      input.rejected();
+      input.onStreamRejected();
       var _ =
           h2.resetStream(context, streamId, Http2Error.REFUSED_STREAM.code(), context.newPromise());
       h2.flush(context);

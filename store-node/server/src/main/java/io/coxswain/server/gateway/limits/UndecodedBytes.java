@@ -46,12 +46,12 @@ public final class UndecodedBytes implements InboundBudget.Sender {
         lastRead = ((ByteBuf) bytes).readableBytes();
         undecoded += lastRead;
         context.fireChannelRead(bytes);
-        book();
+        updateReservation();
       }
     };
   }
 
-  public ChannelHandler behindDecoder() {
+  public ChannelHandler afterDecoder() {
     return new ChannelInboundHandlerAdapter() {
       @Override
       public void channelRead(ChannelHandlerContext context, Object part) {
@@ -68,14 +68,14 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     };
   }
 
-  private void book() {
+  private void updateReservation() {
     if (undecoded + fragments > FREE_BYTES && connection.isOpen()) {
       if (arrival == null) {
         arrival =
             inbound.begin(
                 ClientConnection.of(connection).origin().holder(), BYTES_HELD_PER_BYTE, this);
       }
-      arrival.holds(undecoded + fragments, InboundBudget.WINDOW_BYTES);
+      arrival.recordPartial(undecoded + fragments, InboundBudget.WINDOW_BYTES);
     } else {
       release();
     }
@@ -83,7 +83,7 @@ public final class UndecodedBytes implements InboundBudget.Sender {
 
   private void release() {
     if (arrival != null) {
-      arrival.isOver();
+      arrival.release();
       arrival = null;
     }
   }

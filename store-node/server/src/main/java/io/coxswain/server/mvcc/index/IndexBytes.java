@@ -13,8 +13,8 @@ public final class IndexBytes {
   private static final long LEAF_BYTES = 2048;
 
   private final MemoryPlan memory;
-  private final AtomicLong taken = new AtomicLong();
-  private final AtomicLong replaced = new AtomicLong();
+  private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicLong replacedBytes = new AtomicLong();
 
   /// @param memory computes the heap size of a key
   public IndexBytes(MemoryPlan memory) {
@@ -23,38 +23,38 @@ public final class IndexBytes {
 
   /// Accounts for a created key.
   public void add(byte[] key) {
-    taken.addAndGet(of(key.length));
-    change(key);
+    usedBytes.addAndGet(bytesPerKey(key.length));
+    recordChange(key);
   }
 
   /// Accounts for a deleted key.
   public void remove(byte[] key) {
-    taken.addAndGet(-of(key.length));
-    change(key);
+    usedBytes.addAndGet(-bytesPerKey(key.length));
+    recordChange(key);
   }
 
   /// Accounts for the leaf that is copied when a key changes.
-  public void change(byte[] key) {
-    replaced.addAndGet(ofChange(key.length));
+  public void recordChange(byte[] key) {
+    replacedBytes.addAndGet(bytesPerChange(key.length));
   }
 
-  public long taken() {
-    return taken.get();
+  public long usedBytes() {
+    return usedBytes.get();
   }
 
   /// Returns the total size of the tree nodes replaced since startup. An old tree retains up to the
   /// amount by which this total has grown since that tree was current.
-  public long replaced() {
-    return replaced.get();
+  public long replacedBytes() {
+    return replacedBytes.get();
   }
 
   /// Returns the size of the tree nodes that one change replaces.
-  public long ofChange(int keyLength) {
-    return LEAF_BYTES + memory.onHeap(keyLength);
+  public long bytesPerChange(int keyLength) {
+    return LEAF_BYTES + memory.heapFootprint(keyLength);
   }
 
   /// Returns the memory of one key. It is sized as an array, because a long key has its own leaf.
-  private long of(int keyLength) {
-    return memory.onHeap(keyLength) + OVERHEAD;
+  private long bytesPerKey(int keyLength) {
+    return memory.heapFootprint(keyLength) + OVERHEAD;
   }
 }

@@ -43,12 +43,12 @@ final class Inner implements KeyNode {
     this.keys = other.keys;
   }
 
-  Inner ownedBy(Mark editor) {
+  Inner mutableFor(Mark editor) {
     return owner == editor ? this : new Inner(editor, this);
   }
 
   @Override
-  public int keys() {
+  public int keyCount() {
     return keys;
   }
 
@@ -82,13 +82,13 @@ final class Inner implements KeyNode {
   private int compareBound(int child, byte[] key) {
     byte[] separator = separators[child];
     return separator.length == 0
-        ? children[child].compareLeast(key)
+        ? children[child].compareFirstKey(key)
         : Arrays.compareUnsigned(separator, key);
   }
 
   @Override
-  public int compareLeast(byte[] key) {
-    return children[0].compareLeast(key);
+  public int compareFirstKey(byte[] key) {
+    return children[0].compareFirstKey(key);
   }
 
   /// Returns the number of keys in the subtrees to the left of `child`.
@@ -121,16 +121,16 @@ final class Inner implements KeyNode {
     System.arraycopy(counts, position, counts, position + 1, moved);
     children[position] = child;
     separators[position] = separator;
-    counts[position] = child.keys();
+    counts[position] = child.keyCount();
     size++;
-    keys += child.keys();
+    keys += child.keyCount();
   }
 
   /// Sets a child and updates the key counts. Also call it after modifying a child in place.
   void replace(int position, KeyNode child) {
-    keys += child.keys() - counts[position];
+    keys += child.keyCount() - counts[position];
     children[position] = child;
-    counts[position] = child.keys();
+    counts[position] = child.keyCount();
   }
 
   void remove(int position) {

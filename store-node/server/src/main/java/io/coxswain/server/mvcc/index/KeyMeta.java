@@ -26,19 +26,20 @@ public record KeyMeta(long created, Revision modified, long version, long lease,
   }
 
   public void writeTo(Varints out) {
-    out.number(modified.main())
-        .number(modified.sub())
-        .number(version)
-        .number(modified.main() - created)
-        .number(lease)
-        .number(storedBytes);
+    out.writeLong(modified.main())
+        .writeLong(modified.sub())
+        .writeLong(version)
+        .writeLong(modified.main() - created)
+        .writeLong(lease)
+        .writeLong(storedBytes);
   }
 
   public static KeyMeta readFrom(Varints.Reader in) {
-    long main = in.number();
-    long sub = in.number();
-    long version = in.number();
-    long created = main - in.number();
-    return new KeyMeta(created, new Revision(main, sub), version, in.number(), (int) in.number());
+    long main = in.readLong();
+    long sub = in.readLong();
+    long version = in.readLong();
+    long created = main - in.readLong();
+    return new KeyMeta(
+        created, new Revision(main, sub), version, in.readLong(), (int) in.readLong());
   }
 }

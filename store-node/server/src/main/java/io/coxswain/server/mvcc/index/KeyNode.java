@@ -3,8 +3,8 @@ package io.coxswain.server.mvcc.index;
 /// A node of the [KeyTree].
 sealed interface KeyNode permits Leaf, Inner {
   /// Returns the number of keys in this subtree.
-  int keys();
+  int keyCount();
 
   /// Compares the smallest key in this subtree with `key`. The subtree must not be empty.
-  int compareLeast(byte[] key);
+  int compareFirstKey(byte[] key);
 }

@@ -32,7 +32,7 @@ public final class KeyTree {
   }
 
   public int size() {
-    return root.keys();
+    return root.keyCount();
   }
 
   public @Nullable KeyMeta get(byte[] key) {
@@ -108,7 +108,7 @@ public final class KeyTree {
 
     public boolean next() {
       position++;
-      if (position == leaf.keys() && !nextLeaf()) {
+      if (position == leaf.keyCount() && !nextLeaf()) {
         return false;
       }
       key = leaf.key(position);

@@ -61,7 +61,8 @@ public final class KeyTreeBuilder {
     for (int i = 0; i < keys.size(); i++) {
       packer.add(keys.get(i), metas.get(i));
     }
-    separators.add(leaves.isEmpty() ? Inner.NO_SEPARATOR : KeyTreeEditor.between(lastKey, first));
+    separators.add(
+        leaves.isEmpty() ? Inner.NO_SEPARATOR : KeyTreeEditor.separatorBetween(lastKey, first));
     leaves.add(packer.pack());
     lastKey = keys.getLast();
     keys.clear();

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Edits a [KeyTree] by copy-on-write, so that readers are unaffected. An inner node is copied on
-/// its first change, and is then modified in place until the next [#tree()]. Not thread-safe.
+/// its first change, and is then modified in place until the next [#snapshot()]. Not thread-safe.
 public final class KeyTreeEditor {
   /// A node below a quarter of its capacity is merged with a sibling, if the result is at most
   /// three quarters full.
@@ -25,7 +25,7 @@ public final class KeyTreeEditor {
   }
 
   /// Returns an immutable snapshot of the tree.
-  public KeyTree tree() {
+  public KeyTree snapshot() {
     owner = new Inner.Mark();
     return new KeyTree(root);
   }
@@ -66,7 +66,7 @@ public final class KeyTreeEditor {
   private Changed put(KeyNode node, byte[] key, KeyMeta meta) {
     return switch (node) {
       case Leaf leaf -> putIntoLeaf(leaf, key, meta);
-      case Inner inner -> putBelow(inner.ownedBy(owner), key, meta);
+      case Inner inner -> putBelow(inner.mutableFor(owner), key, meta);
     };
   }
 
@@ -87,48 +87,48 @@ public final class KeyTreeEditor {
   private static Changed putIntoLeaf(Leaf leaf, byte[] key, KeyMeta meta) {
     int found = leaf.find(key);
     if (found >= 0) {
-      return new Changed(leaf.replaced(found, key, meta));
+      return new Changed(leaf.withReplaced(found, key, meta));
     }
     int position = -found - 1;
-    Leaf grown = leaf.inserted(position, key, meta);
+    Leaf grown = leaf.withInserted(position, key, meta);
     boolean fits =
-        grown.keys() <= KeyTree.LEAF_KEYS_MAX
-            && (grown.sizeBytes() <= KeyTree.LEAF_BYTES_MAX || grown.keys() == 1);
+        grown.keyCount() <= KeyTree.LEAF_KEYS_MAX
+            && (grown.sizeBytes() <= KeyTree.LEAF_BYTES_MAX || grown.keyCount() == 1);
     if (fits) {
       return new Changed(grown);
     }
     // On an append, keep the left leaf full. Otherwise ascending keys would leave every leaf half
     // empty.
-    int middle = position == leaf.keys() ? leaf.keys() : grown.keys() / 2;
+    int middle = position == leaf.keyCount() ? leaf.keyCount() : grown.keyCount() / 2;
     Leaf left = grown.slice(0, middle);
-    Leaf right = grown.slice(middle, grown.keys());
-    return new Changed(left, between(left.key(left.keys() - 1), right.key(0)), right);
+    Leaf right = grown.slice(middle, grown.keyCount());
+    return new Changed(left, separatorBetween(left.key(left.keyCount() - 1), right.key(0)), right);
   }
 
   private KeyNode remove(KeyNode node, byte[] key) {
     return switch (node) {
-      case Leaf leaf -> leaf.removed(leaf.find(key));
-      case Inner inner -> removeBelow(inner.ownedBy(owner), key);
+      case Leaf leaf -> leaf.without(leaf.find(key));
+      case Inner inner -> removeBelow(inner.mutableFor(owner), key);
     };
   }
 
   private Inner removeBelow(Inner inner, byte[] key) {
     int position = inner.childFor(key);
     KeyNode below = remove(inner.child(position), key);
-    if (below.keys() == 0) {
+    if (below.keyCount() == 0) {
       inner.remove(position);
       return inner;
     }
     inner.replace(position, below);
-    if (isLow(below) && !joinWithRight(inner, position) && position > 0) {
+    if (isUnderfull(below) && !joinWithRight(inner, position) && position > 0) {
       joinWithRight(inner, position - 1);
     }
     return inner;
   }
 
-  private static boolean isLow(KeyNode node) {
+  private static boolean isUnderfull(KeyNode node) {
     return switch (node) {
-      case Leaf leaf -> leaf.keys() < LEAF_KEYS_LOW;
+      case Leaf leaf -> leaf.keyCount() < LEAF_KEYS_LOW;
       case Inner inner -> inner.size() < CHILDREN_LOW;
     };
   }
@@ -138,7 +138,7 @@ public final class KeyTreeEditor {
       return false;
     }
     byte[] separator = parent.separator(position + 1);
-    KeyNode joined = joined(parent.child(position), separator, parent.child(position + 1));
+    KeyNode joined = tryJoin(parent.child(position), separator, parent.child(position + 1));
     if (joined == null) {
       return false;
     }
@@ -147,18 +147,18 @@ public final class KeyTreeEditor {
     return true;
   }
 
-  private @Nullable KeyNode joined(KeyNode left, byte[] separator, KeyNode right) {
+  private @Nullable KeyNode tryJoin(KeyNode left, byte[] separator, KeyNode right) {
     if (left instanceof Leaf leftLeaf && right instanceof Leaf rightLeaf) {
       boolean fits =
-          leftLeaf.keys() + rightLeaf.keys() <= LEAF_KEYS_JOINED
+          leftLeaf.keyCount() + rightLeaf.keyCount() <= LEAF_KEYS_JOINED
               && leftLeaf.sizeBytes() + rightLeaf.sizeBytes() <= KeyTree.LEAF_BYTES_MAX / 2;
-      return fits ? leftLeaf.joined(rightLeaf) : null;
+      return fits ? leftLeaf.concat(rightLeaf) : null;
     }
     if (left instanceof Inner leftInner && right instanceof Inner rightInner) {
       if (leftInner.size() + rightInner.size() > CHILDREN_JOINED) {
         return null;
       }
-      Inner joined = leftInner.ownedBy(owner);
+      Inner joined = leftInner.mutableFor(owner);
       joined.append(separator, rightInner);
       return joined;
     }
@@ -167,7 +167,7 @@ public final class KeyTreeEditor {
 
   /// Returns the shortest key that is greater than `left` and not greater than `right`, or
   /// [Inner#NO_SEPARATOR] if that key is too long.
-  static byte[] between(byte[] left, byte[] right) {
+  static byte[] separatorBetween(byte[] left, byte[] right) {
     int length = Arrays.mismatch(left, right) + 1;
     return length > SEPARATOR_BYTES_MAX ? Inner.NO_SEPARATOR : Arrays.copyOf(right, length);
   }

@@ -21,7 +21,7 @@ final class Leaf implements KeyNode {
   }
 
   @Override
-  public int keys() {
+  public int keyCount() {
     return starts.length - 1;
   }
 
@@ -34,13 +34,13 @@ final class Leaf implements KeyNode {
     int shared = Math.min(prefixLength, key.length);
     int order = Arrays.compareUnsigned(key, 0, shared, bytes, 0, prefixLength);
     if (order != 0) {
-      return order < 0 ? -1 : -keys() - 1;
+      return order < 0 ? -1 : -keyCount() - 1;
     }
     int low = 0;
-    int high = keys() - 1;
+    int high = keyCount() - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
-      order = compareRest(middle, key);
+      order = compareSuffix(middle, key);
       if (order == 0) {
         return middle;
       }
@@ -54,23 +54,23 @@ final class Leaf implements KeyNode {
   }
 
   @Override
-  public int compareLeast(byte[] key) {
+  public int compareFirstKey(byte[] key) {
     int shared = Math.min(prefixLength, key.length);
     int order = Arrays.compareUnsigned(bytes, 0, prefixLength, key, 0, shared);
-    return order == 0 ? compareRest(0, key) : order;
+    return order == 0 ? compareSuffix(0, key) : order;
   }
 
   /// Compares the key at `position` with `key`, which must start with the common prefix.
-  private int compareRest(int position, byte[] key) {
+  private int compareSuffix(int position, byte[] key) {
     Varints.Reader in = new Varints.Reader(bytes, starts[position]);
-    int length = (int) in.number();
+    int length = (int) in.readLong();
     return Arrays.compareUnsigned(
         bytes, in.position(), in.position() + length, key, prefixLength, key.length);
   }
 
   byte[] key(int position) {
     Varints.Reader in = new Varints.Reader(bytes, starts[position]);
-    int length = (int) in.number();
+    int length = (int) in.readLong();
     byte[] key = Arrays.copyOf(bytes, prefixLength + length);
     System.arraycopy(bytes, in.position(), key, prefixLength, length);
     return key;
@@ -78,31 +78,31 @@ final class Leaf implements KeyNode {
 
   KeyMeta meta(int position) {
     Varints.Reader in = new Varints.Reader(bytes, starts[position]);
-    in.skip((int) in.number());
+    in.skip((int) in.readLong());
     return KeyMeta.readFrom(in);
   }
 
   /// This leaf with the key at `position` replaced (same key, new metadata).
-  Leaf replaced(int position, byte[] key, KeyMeta meta) {
-    return spliced(position, position + 1, key, meta);
+  Leaf withReplaced(int position, byte[] key, KeyMeta meta) {
+    return splice(position, position + 1, key, meta);
   }
 
   /// This leaf with a new key at `position`.
-  Leaf inserted(int position, byte[] key, KeyMeta meta) {
-    if (keys() > 0 && sharesPrefix(key)) {
-      return spliced(position, position, key, meta);
+  Leaf withInserted(int position, byte[] key, KeyMeta meta) {
+    if (keyCount() > 0 && sharesPrefix(key)) {
+      return splice(position, position, key, meta);
     }
     byte[] first = position == 0 ? key : key(0);
-    byte[] last = position == keys() ? key : key(keys() - 1);
+    byte[] last = position == keyCount() ? key : key(keyCount() - 1);
     return new Packer(first, last)
         .copy(this, 0, position)
         .add(key, meta)
-        .copy(this, position, keys())
+        .copy(this, position, keyCount())
         .pack();
   }
 
   /// This leaf without the key at `position`.
-  Leaf removed(int position) {
+  Leaf without(int position) {
     int from = starts[position];
     int gap = starts[position + 1] - from;
     byte[] left = new byte[bytes.length - gap];
@@ -122,10 +122,10 @@ final class Leaf implements KeyNode {
   }
 
   /// Returns a leaf with these keys followed by those of `right`, which must all be greater.
-  Leaf joined(Leaf right) {
-    return new Packer(key(0), right.key(right.keys() - 1))
-        .copy(this, 0, keys())
-        .copy(right, 0, right.keys())
+  Leaf concat(Leaf right) {
+    return new Packer(key(0), right.key(right.keyCount() - 1))
+        .copy(this, 0, keyCount())
+        .copy(right, 0, right.keyCount())
         .pack();
   }
 
@@ -134,14 +134,14 @@ final class Leaf implements KeyNode {
         && Arrays.equals(key, 0, prefixLength, bytes, 0, prefixLength);
   }
 
-  private Leaf spliced(int from, int to, byte[] key, KeyMeta meta) {
+  private Leaf splice(int from, int to, byte[] key, KeyMeta meta) {
     Varints part = new Varints(key.length - prefixLength + 32);
-    part.number(key.length - prefixLength).raw(key, prefixLength, key.length);
+    part.writeLong(key.length - prefixLength).writeBytes(key, prefixLength, key.length);
     meta.writeTo(part);
     int grown = part.size() - (starts[to] - starts[from]);
     Varints all = new Varints(bytes.length + grown);
-    all.raw(bytes, 0, starts[from]).raw(part.toBytes(), 0, part.size());
-    all.raw(bytes, starts[to], bytes.length);
+    all.writeBytes(bytes, 0, starts[from]).writeBytes(part.toBytes(), 0, part.size());
+    all.writeBytes(bytes, starts[to], bytes.length);
     int more = 1 - (to - from);
     int[] newStarts = new int[starts.length + more];
     System.arraycopy(starts, 0, newStarts, 0, from + 1);
@@ -163,12 +163,12 @@ final class Leaf implements KeyNode {
     Packer(byte[] first, byte[] last) {
       int mismatch = Arrays.mismatch(first, last);
       prefix = mismatch < 0 ? first : Arrays.copyOf(first, mismatch);
-      out.raw(prefix, 0, prefix.length);
+      out.writeBytes(prefix, 0, prefix.length);
     }
 
     Packer add(byte[] key, KeyMeta meta) {
       begin(key.length);
-      out.raw(key, prefix.length, key.length);
+      out.writeBytes(key, prefix.length, key.length);
       meta.writeTo(out);
       return this;
     }
@@ -177,10 +177,10 @@ final class Leaf implements KeyNode {
       for (int i = from; i < to; i++) {
         byte[] key = source.key(i);
         begin(key.length);
-        out.raw(key, prefix.length, key.length);
+        out.writeBytes(key, prefix.length, key.length);
         Varints.Reader in = new Varints.Reader(source.bytes, source.starts[i]);
-        in.skip((int) in.number());
-        out.raw(source.bytes, in.position(), source.starts[i + 1]);
+        in.skip((int) in.readLong());
+        out.writeBytes(source.bytes, in.position(), source.starts[i + 1]);
       }
       return this;
     }
@@ -196,7 +196,7 @@ final class Leaf implements KeyNode {
         starts = Arrays.copyOf(starts, count * 2);
       }
       starts[count++] = out.size();
-      out.number(keyLength - prefix.length);
+      out.writeLong(keyLength - prefix.length);
     }
   }
 }

@@ -12,8 +12,8 @@ public final class Varints {
     bytes = new byte[capacity];
   }
 
-  public Varints number(long value) {
-    ensure(10);
+  public Varints writeLong(long value) {
+    ensureCapacity(10);
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
       bytes[size++] = (byte) (rest | 0x80);
@@ -23,8 +23,8 @@ public final class Varints {
     return this;
   }
 
-  Varints raw(byte[] source, int from, int to) {
-    ensure(to - from);
+  Varints writeBytes(byte[] source, int from, int to) {
+    ensureCapacity(to - from);
     System.arraycopy(source, from, bytes, size, to - from);
     size += to - from;
     return this;
@@ -38,7 +38,7 @@ public final class Varints {
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
 
-  private void ensure(int more) {
+  private void ensureCapacity(int more) {
     if (bytes.length - size < more) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
     }
@@ -54,7 +54,7 @@ public final class Varints {
       this.position = position;
     }
 
-    public long number() {
+    public long readLong() {
       long value = 0;
       for (int shift = 0; shift < 64; shift += 7) {
         byte next = bytes[position++];

@@ -30,7 +30,7 @@ public final class Checksums {
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  public static ForwardRequest sealed(ForwardRequest.Builder message) {
+  public static ForwardRequest withChecksum(ForwardRequest.Builder message) {
     return message.setCrc32C(of(message.build())).build();
   }
 
@@ -39,7 +39,7 @@ public final class Checksums {
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  public static ForwardReply sealed(ForwardReply.Builder message) {
+  public static ForwardReply withChecksum(ForwardReply.Builder message) {
     return message.setCrc32C(of(message.build())).build();
   }
 
@@ -48,7 +48,7 @@ public final class Checksums {
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  public static SnapshotHead sealed(SnapshotHead.Builder message) {
+  public static SnapshotHead withChecksum(SnapshotHead.Builder message) {
     return message.setCrc32C(of(message.build())).build();
   }
 

@@ -24,10 +24,10 @@ public final class MessageDecoder {
   public static Message decode(Envelope envelope) throws UnreadableEntry {
     try {
       return decode(envelope.getMessage(), envelope.getTiming(), envelope.getCommitOnly());
-    } catch (IllegalArgumentException nonsense) {
+    } catch (IllegalArgumentException invalid) {
       throw new UnreadableEntry(
-          "invalid " + envelope.getMessage().getType() + " message: " + nonsense.getMessage(),
-          nonsense);
+          "invalid " + envelope.getMessage().getType() + " message: " + invalid.getMessage(),
+          invalid);
     }
   }
 
@@ -48,8 +48,8 @@ public final class MessageDecoder {
           new TimingHistory(timing(head.getTiming()), timing(head.getPreviousTiming()));
       SnapshotMeta meta = new SnapshotMeta(metadata.getIndex(), metadata.getTerm(), conf, timing);
       return new Message.InstallSnapshot(raft.getFrom(), raft.getTo(), raft.getTerm(), meta);
-    } catch (IllegalArgumentException nonsense) {
-      throw new UnreadableEntry("invalid snapshot: " + nonsense.getMessage(), nonsense);
+    } catch (IllegalArgumentException invalid) {
+      throw new UnreadableEntry("invalid snapshot: " + invalid.getMessage(), invalid);
     }
   }
 
@@ -97,16 +97,16 @@ public final class MessageDecoder {
               to,
               term,
               raft.getCommit(),
-              number(raft.getContext()),
+              decodeLong(raft.getContext()),
               timing(timing),
               timing.getCampaignRank());
       case MsgHeartbeatResp ->
           new Message.HeartbeatReply(
-              from, to, term, number(raft.getContext()), timing.getAcknowledgedEpoch());
+              from, to, term, decodeLong(raft.getContext()), timing.getAcknowledgedEpoch());
       case MsgTimeoutNow -> new Message.TimeoutNow(from, to, term);
-      case MsgReadIndex -> new Message.ReadRequest(from, to, term, onlyNumber(raft));
+      case MsgReadIndex -> new Message.ReadRequest(from, to, term, decodeRequestId(raft));
       case MsgReadIndexResp ->
-          new Message.ReadReply(from, to, term, onlyNumber(raft), raft.getIndex());
+          new Message.ReadReply(from, to, term, decodeRequestId(raft), raft.getIndex());
       case MsgProp -> new Message.ProposeForward(from, to, term, payloads(raft.getEntriesList()));
       case MsgHup,
           MsgBeat,
@@ -157,14 +157,14 @@ public final class MessageDecoder {
     return PayloadCodec.decode(entry.getType(), entry.getData().toByteArray());
   }
 
-  private static long onlyNumber(io.coxswain.api.raftpb.Message raft) throws UnreadableEntry {
+  private static long decodeRequestId(io.coxswain.api.raftpb.Message raft) throws UnreadableEntry {
     if (raft.getEntriesCount() != 1) {
       throw new UnreadableEntry(raft.getType() + " must have exactly one request ID");
     }
-    return number(raft.getEntries(0).getData());
+    return decodeLong(raft.getEntries(0).getData());
   }
 
-  private static long number(ByteString bytes) throws UnreadableEntry {
+  private static long decodeLong(ByteString bytes) throws UnreadableEntry {
     if (bytes.size() != Long.BYTES) {
       throw new UnreadableEntry("a number of %d bytes instead of 8".formatted(bytes.size()));
     }

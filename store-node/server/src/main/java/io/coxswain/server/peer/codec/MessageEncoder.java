@@ -79,20 +79,20 @@ public final class MessageEncoder {
               .setReject(reply.rejected())
               .setRejectHint(reply.hintIndex())
               .setLogTerm(reply.hintTerm());
-      case Message.Heartbeat beat ->
+      case Message.Heartbeat heartbeat ->
           raft.setType(MessageType.MsgHeartbeat)
-              .setCommit(beat.commit())
-              .setContext(number(beat.round()));
+              .setCommit(heartbeat.commit())
+              .setContext(encodeLong(heartbeat.round()));
       case Message.HeartbeatReply reply ->
-          raft.setType(MessageType.MsgHeartbeatResp).setContext(number(reply.round()));
+          raft.setType(MessageType.MsgHeartbeatResp).setContext(encodeLong(reply.round()));
       case Message.TimeoutNow _ -> raft.setType(MessageType.MsgTimeoutNow);
       case Message.ReadRequest read ->
           raft.setType(MessageType.MsgReadIndex)
-              .addEntries(Entry.newBuilder().setData(number(read.requestId())));
+              .addEntries(Entry.newBuilder().setData(encodeLong(read.requestId())));
       case Message.ReadReply reply ->
           raft.setType(MessageType.MsgReadIndexResp)
               .setIndex(reply.index())
-              .addEntries(Entry.newBuilder().setData(number(reply.requestId())));
+              .addEntries(Entry.newBuilder().setData(encodeLong(reply.requestId())));
       case Message.ProposeForward forward -> {
         raft.setType(MessageType.MsgProp);
         forward.payloads().forEach(payload -> raft.addEntries(payload(payload)));
@@ -107,8 +107,8 @@ public final class MessageEncoder {
     switch (message) {
       case Message.Vote vote ->
           envelope.setTiming(Timing.newBuilder().setCandidateRetryNanos(vote.retryNanos()));
-      case Message.Heartbeat beat ->
-          envelope.setTiming(timing(beat.timing()).setCampaignRank(beat.rank()));
+      case Message.Heartbeat heartbeat ->
+          envelope.setTiming(timing(heartbeat.timing()).setCampaignRank(heartbeat.rank()));
       case Message.HeartbeatReply reply ->
           envelope.setTiming(Timing.newBuilder().setAcknowledgedEpoch(reply.timingEpoch()));
       case Message.PreVote _,
@@ -157,7 +157,7 @@ public final class MessageEncoder {
         .build();
   }
 
-  private static ByteString number(long value) {
+  private static ByteString encodeLong(long value) {
     return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, value));
   }
 }

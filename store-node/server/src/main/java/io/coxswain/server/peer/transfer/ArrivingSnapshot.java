@@ -56,28 +56,28 @@ public final class ArrivingSnapshot {
     this.checksums = new int[files.size()];
     try {
       this.message = MessageDecoder.decode(head);
-    } catch (UnreadableEntry nonsense) {
-      throw new IOException(nonsense.getMessage(), nonsense);
+    } catch (UnreadableEntry invalid) {
+      throw new IOException(invalid.getMessage(), invalid);
     }
-    requireSense();
+    validateFiles();
     SnapshotStaging.Prepared prepared = staging.prepare(files);
     this.directory = prepared.directory();
     this.reused = prepared.reused();
     long retained = reused.values().stream().mapToLong(FilePrefix::bytes).sum();
-    requireRoom(retained);
-    durable(staging::sync);
+    requireFreeSpace(retained);
+    syncOrFail(staging::sync);
     beginFile();
     progress.advance(retained);
     logProgress(
         retained > 0 ? "resuming an interrupted snapshot transfer" : "receiving a snapshot");
   }
 
-  private void logProgress(String what) {
+  private void logProgress(String text) {
     LOG.atInfo()
         .addKeyValue("member", MemberId.format(message.from()))
         .addKeyValue("bytes", progress.done())
         .addKeyValue("total-bytes", files.stream().mapToLong(SnapshotFile::getBytes).sum())
-        .log(what);
+        .log(text);
   }
 
   public Message.InstallSnapshot message() {
@@ -88,7 +88,7 @@ public final class ArrivingSnapshot {
     return directory;
   }
 
-  private void requireSense() throws IOException {
+  private void validateFiles() throws IOException {
     if (files.size() > SnapshotFiles.FILES_MAX) {
       throw new IOException("a snapshot of %d files is too large".formatted(files.size()));
     }
@@ -99,7 +99,7 @@ public final class ArrivingSnapshot {
     }
   }
 
-  private void requireRoom(long retainedBytes) throws IOException {
+  private void requireFreeSpace(long retainedBytes) throws IOException {
     long free = LongMath.saturatedAdd(disk.freeBytes(), retainedBytes);
     for (SnapshotFile next : files) {
       free -= next.getBytes();
@@ -115,15 +115,15 @@ public final class ArrivingSnapshot {
   /// Writes the next chunk.
   ///
   /// @throws IOException if the chunk is out of order or corrupt, or cannot be written
-  public void take(SnapshotData piece) throws IOException {
-    ByteBuffer bytes = piece.getData().asReadOnlyByteBuffer();
-    boolean next = file < files.size() && piece.getFile() == file && piece.getOffset() == offset;
+  public void write(SnapshotData chunk) throws IOException {
+    ByteBuffer bytes = chunk.getData().asReadOnlyByteBuffer();
+    boolean next = file < files.size() && chunk.getFile() == file && chunk.getOffset() == offset;
     if (!next || bytes.remaining() > files.get(file).getBytes() - offset) {
       throw new IOException(
           "received a chunk of file %d at offset %d, but expected file %d at offset %d"
-              .formatted(piece.getFile(), piece.getOffset(), file, offset));
+              .formatted(chunk.getFile(), chunk.getOffset(), file, offset));
     }
-    if (SnapshotFiles.crc32c(bytes.duplicate()) != piece.getCrc32C()) {
+    if (SnapshotFiles.crc32c(bytes.duplicate()) != chunk.getCrc32C()) {
       throw new IOException("a chunk of %s is corrupt".formatted(files.get(file).getName()));
     }
     if (open == null) {
@@ -133,11 +133,11 @@ public final class ArrivingSnapshot {
     }
     crc.update(bytes.duplicate());
     open.write(offset, bytes);
-    offset += piece.getData().size();
+    offset += chunk.getData().size();
     if (offset == files.get(file).getBytes()) {
       finishFile(open);
     }
-    if (progress.advance(piece.getData().size())) {
+    if (progress.advance(chunk.getData().size())) {
       logProgress("still receiving a snapshot");
     }
   }
@@ -151,7 +151,7 @@ public final class ArrivingSnapshot {
   }
 
   private void finishFile(Disk.File written) throws IOException {
-    durable(() -> syncing.sync(written));
+    syncOrFail(() -> syncing.sync(written));
     written.close();
     open = null;
     checksums[file] = (int) crc.getValue();
@@ -170,13 +170,13 @@ public final class ArrivingSnapshot {
         throw new IOException(files.get(i).getName() + " was corrupted in transit");
       }
     }
-    durable(() -> disk.syncDirectory(directory));
+    syncOrFail(() -> disk.syncDirectory(directory));
     return this;
   }
 
   /// Runs an fsync. Any failed fsync is fatal, because the member would otherwise keep running on a
   /// disk that cannot store data durably.
-  private void durable(Sync sync) {
+  private void syncOrFail(Sync sync) {
     try {
       sync.run();
     } catch (IOException failed) {

@@ -30,7 +30,7 @@ public final class DepartingSnapshot {
   public DepartingSnapshot(Disk disk, String directory) throws IOException {
     this.disk = disk;
     this.directory = directory;
-    this.files = SnapshotFiles.in(disk, directory);
+    this.files = SnapshotFiles.list(disk, directory);
     files.forEach(each -> sizes.put(each.getName(), each.getBytes()));
   }
 

@@ -22,7 +22,7 @@ public final class SnapshotFiles {
   private SnapshotFiles() {}
 
   /// Lists the files of a directory in transfer order.
-  static List<SnapshotFile> in(Disk disk, String directory) throws IOException {
+  static List<SnapshotFile> list(Disk disk, String directory) throws IOException {
     List<SnapshotFile> files = new ArrayList<>();
     for (String name : disk.list(directory)) {
       try (Disk.File file = disk.open(directory + "/" + name)) {

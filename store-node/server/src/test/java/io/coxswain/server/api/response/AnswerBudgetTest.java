@@ -39,7 +39,7 @@ class AnswerBudgetTest {
     second.join().release();
     third.join().release();
     third.join().release(); // twice is fine
-    assertThat(ledger.taken(Share.ANSWERS)).isZero();
+    assertThat(ledger.used(Share.ANSWERS)).isZero();
     assertThat(ledger.peak(Share.ANSWERS)).isEqualTo(large.bytesMax());
   }
 
@@ -47,7 +47,7 @@ class AnswerBudgetTest {
   void smallAnswersDoNotWaitForLargeOnes() {
     take(large.bytesMax()).join();
     assertThat(budget.small().isFull(newClient())).isFalse();
-    assertThat(budget.small().take(newClient(), 1, false, () -> {})).isCompleted();
+    assertThat(budget.small().reserve(newClient(), 1, false, () -> {})).isCompleted();
   }
 
   @Test
@@ -55,7 +55,7 @@ class AnswerBudgetTest {
     take(large.bytesMax()).join();
     CompletableFuture<AnswerBudget.Grant> waiting = take(1);
     CompletableFuture<AnswerBudget.Grant> begun =
-        large.take(newClient(), 1, true, resets::incrementAndGet);
+        large.reserve(newClient(), 1, true, resets::incrementAndGet);
     clock.pass(Duration.ofSeconds(9));
     assertThat(waiting).isNotDone();
 
@@ -93,7 +93,8 @@ class AnswerBudgetTest {
     for (int i = 0; i < 6; i++) {
       assertThat(reader).isNotDone();
       clock.pass(Duration.ofMillis(900));
-      Objects.requireNonNull(unread.get("unread 0")).step(1); // its client has taken something
+      Objects.requireNonNull(unread.get("unread 0"))
+          .recordProgress(1); // its client has taken something
     }
     assertThat(reader).as("one of them makes room for one").isCompleted();
     assertThat(unread).hasSize(9).containsKey("unread 0");
@@ -130,7 +131,7 @@ class AnswerBudgetTest {
   /// Its client can't read it yet.
   @Test
   void anAnswerThatIsBeingMadeIsNotTakenBack() {
-    take(large.bytesMax()).join().building();
+    take(large.bytesMax()).join().markBuilding();
     CompletableFuture<AnswerBudget.Grant> waiting = take(1);
     clock.pass(Duration.ofSeconds(40));
     assertThat(resets).hasValue(0);
@@ -155,7 +156,7 @@ class AnswerBudgetTest {
     CompletableFuture<AnswerBudget.Grant> quiet = take(Holder.user("quiet"), 1);
 
     for (int second = 0; second < 6; second++) {
-      slow.step(1);
+      slow.recordProgress(1);
       clock.pass(Duration.ofSeconds(1));
     }
 
@@ -168,7 +169,7 @@ class AnswerBudgetTest {
   private void takeToLose(String name, long bytes, Map<String, AnswerBudget.Grant> unread) {
     var _ =
         large
-            .take(
+            .reserve(
                 newClient(),
                 bytes,
                 false,
@@ -186,7 +187,7 @@ class AnswerBudgetTest {
   }
 
   private CompletableFuture<AnswerBudget.Grant> take(Holder holder, long bytes) {
-    return large.take(holder, bytes, false, resets::incrementAndGet);
+    return large.reserve(holder, bytes, false, resets::incrementAndGet);
   }
 
   private Holder newClient() {

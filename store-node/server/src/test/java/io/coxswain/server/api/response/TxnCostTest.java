@@ -22,8 +22,8 @@ class TxnCostTest {
     TxnRequest.Builder txn = TxnRequest.newBuilder();
     txn.addCompareBuilder().setKey(ZERO).setRangeEnd(ZERO);
 
-    assertThat(cost.answerBytes(txn.build(), 0)).isZero();
-    assertThatThrownBy(() -> cost.answerBytes(txn.build(), ReadCost.TXN_NANOS / 2))
+    assertThat(cost.responseBytes(txn.build(), 0)).isZero();
+    assertThatThrownBy(() -> cost.responseBytes(txn.build(), ReadCost.TXN_NANOS / 2))
         .isInstanceOf(KvReads.AnswerTooLarge.class);
   }
 }

@@ -68,7 +68,7 @@ class LongPageTest {
 
   private final class Turn implements ResponsePermit {
     @Override
-    public void step(long bytes) {
+    public void recordProgress(long bytes) {
       assertThat(bytes).as("a slow reader can take so much").isBetween(1L, 64L << 10);
     }
 
@@ -101,7 +101,7 @@ class LongPageTest {
     }
 
     @Override
-    public void writePiece(ByteString bytes, Runnable written) {
+    public void writeChunk(ByteString bytes, Runnable written) {
       body = body.concat(bytes);
       waiting.add(written);
     }
@@ -112,7 +112,7 @@ class LongPageTest {
     }
 
     @Override
-    public void cutOff() {
+    public void abortTransport() {
       events.add("cut off");
     }
   }

@@ -135,7 +135,7 @@ class ConnectionLimitIT {
     try (GatewayUnderTest server =
         new GatewayUnderTest(GatewayUnderTest.LIMITS, MemoryPlan.of(8 * MIB, MIB, MIB))) {
       fill(server, clients);
-      server.member.memory.take(Share.KEY_INDEX, 2 * ConnectionLimit.BYTES_EACH);
+      server.member.memory.reserve(Share.KEY_INDEX, 2 * ConnectionLimit.BYTES_EACH);
       int served = ROOM;
       while (served > ROOM - 2) { // as soon as the server has looked
         served = (int) clients.stream().filter(client -> isServed(client)).count();
@@ -156,7 +156,7 @@ class ConnectionLimitIT {
       while (clients.size() < ROOM) {
         clients.add(new WatchingClient(server.port));
       }
-      server.member.memory.take(Share.KEY_INDEX, ConnectionLimit.BYTES_EACH);
+      server.member.memory.reserve(Share.KEY_INDEX, ConnectionLimit.BYTES_EACH);
       assertThat(
               CompletableFuture.anyOf(
                       clients.stream()

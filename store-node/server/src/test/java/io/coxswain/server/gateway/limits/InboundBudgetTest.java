@@ -35,8 +35,8 @@ class InboundBudgetTest {
 
   @AfterEach
   void nothingStaysBooked() {
-    clients.forEach(client -> client.request.isOver());
-    assertThat(memory.taken(Share.REQUESTS)).isZero();
+    clients.forEach(client -> client.request.release());
+    assertThat(memory.used(Share.REQUESTS)).isZero();
   }
 
   @Test
@@ -45,9 +45,9 @@ class InboundBudgetTest {
     assertThat(six)
         .extracting(client -> client.heard)
         .containsExactly("resumed", "resumed", "resumed", "resumed", "paused", "paused");
-    six.getFirst().request.isComplete(PUT);
+    six.getFirst().request.markComplete(PUT);
     assertThat(six.get(4).heard).as("while the first is served").isEqualTo("paused");
-    six.getFirst().request.isOver();
+    six.getFirst().request.release();
     assertThat(six.get(4).heard).isEqualTo("paused resumed");
     assertThat(six.get(5).heard).isEqualTo("paused");
   }
@@ -57,8 +57,8 @@ class InboundBudgetTest {
     begin(4, "greedy");
     List<Client> greedy = begin(20, "greedy");
     Client modest = begin(1, "modest").getFirst();
-    clients.getFirst().request.isOver();
-    clients.get(1).request.isOver();
+    clients.getFirst().request.release();
+    clients.get(1).request.release();
     assertThat(greedy.getFirst().heard).isEqualTo("paused resumed");
     assertThat(modest.heard).isEqualTo("paused resumed");
     assertThat(greedy.get(1).heard).isEqualTo("paused");
@@ -68,7 +68,7 @@ class InboundBudgetTest {
   void whoStopsSendingLosesItsTurnToThoseWhoWait() {
     List<Client> five = begin(5, "c");
     clock.advanceSeconds(2);
-    five.getFirst().request.holds(2L * FIRST, MIB);
+    five.getFirst().request.recordPartial(2L * FIRST, MIB);
     clock.advanceSeconds(2);
     inbound.tick();
     assertThat(five)
@@ -90,7 +90,7 @@ class InboundBudgetTest {
     List<Client> five = begin(5, "c");
     for (int second = 0; second < 10; second++) {
       clock.advanceSeconds(1);
-      five.subList(0, 4).forEach(client -> client.request.holds(FIRST, MIB));
+      five.subList(0, 4).forEach(client -> client.request.recordPartial(FIRST, MIB));
       inbound.tick();
     }
     assertThat(five.get(4).heard).isEqualTo("paused refused");
@@ -106,7 +106,7 @@ class InboundBudgetTest {
             "/" + WatchGrpc.getWatchMethod().getFullMethodName(),
             "/v3/election/campaign?x=1");
     for (int i = 0; i < targets.size(); i++) {
-      eight.get(i).request.isComplete(targets.get(i));
+      eight.get(i).request.markComplete(targets.get(i));
       assertThat(eight.get(4 + i).heard).as(targets.get(i)).isEqualTo("paused resumed");
     }
   }
@@ -114,7 +114,7 @@ class InboundBudgetTest {
   @Test
   void aLongCallKeepsNobodyOut() {
     List<Client> five = begin(5, "c");
-    five.subList(0, 4).forEach(client -> client.request.isComplete(PUT));
+    five.subList(0, 4).forEach(client -> client.request.markComplete(PUT));
     clock.advanceSeconds(9);
     inbound.tick();
     assertThat(five.get(4).heard).isEqualTo("paused");
@@ -126,7 +126,7 @@ class InboundBudgetTest {
   @Test
   void smallRequestsThatNeverEndMakeRoomForOthers() {
     List<Client> never = new ArrayList<>();
-    while (memory.taken(Share.REQUESTS) <= memory.bytesMax(Share.REQUESTS) - 2 * FIRST) {
+    while (memory.used(Share.REQUESTS) <= memory.bytesMax(Share.REQUESTS) - 2 * FIRST) {
       never.add(beginOne("rude", FIRST));
     }
     clock.advanceSeconds(3);
@@ -155,17 +155,17 @@ class InboundBudgetTest {
     assertThat(beginOne("small", FIRST).heard).isEmpty();
     Client next = beginOne("large", MIB);
     assertThat(next.heard).isEqualTo("paused");
-    huge.request.isOver();
+    huge.request.release();
     assertThat(next.heard).isEqualTo("paused resumed");
   }
 
   @Test
   void messagesOfOneStreamComeOneAfterTheOther() {
     Client stream = beginOne("c", MIB);
-    stream.request.isComplete(PUT);
-    stream.request.holds(FIRST, MIB);
+    stream.request.markComplete(PUT);
+    stream.request.recordPartial(FIRST, MIB);
     assertThat(stream.heard).isEqualTo("resumed resumed");
-    assertThat(memory.taken(Share.REQUESTS)).isEqualTo(2L * MIB);
+    assertThat(memory.used(Share.REQUESTS)).isEqualTo(2L * MIB);
   }
 
   @Test
@@ -175,7 +175,7 @@ class InboundBudgetTest {
     }
 
     assertThat(beginOne("quiet", FIRST).heard).isEmpty();
-    assertThat(memory.taken(Share.REQUESTS)).isLessThanOrEqualTo(memory.bytesMax(Share.REQUESTS));
+    assertThat(memory.used(Share.REQUESTS)).isLessThanOrEqualTo(memory.bytesMax(Share.REQUESTS));
   }
 
   @Test
@@ -185,7 +185,7 @@ class InboundBudgetTest {
 
     for (int second = 0; second < 3; second++) {
       clock.advanceSeconds(1);
-      slow.forEach(client -> client.request.holds(FIRST, MIB));
+      slow.forEach(client -> client.request.recordPartial(FIRST, MIB));
       inbound.tick();
     }
 
@@ -205,7 +205,7 @@ class InboundBudgetTest {
   private Client beginOne(String connection, long bytes) {
     Client client = new Client(connection);
     clients.add(client);
-    client.request.holds(FIRST, bytes);
+    client.request.recordPartial(FIRST, bytes);
     return client;
   }
 

@@ -21,7 +21,7 @@ class PacedInputTest {
   private void readWithoutAllowance(String path) {
     channel.freezeTime();
     pacing.allow(NOISY, 0);
-    input.opened(path);
+    input.onStreamOpened(path);
     channel.writeInbound("request");
   }
 
@@ -63,7 +63,7 @@ class PacedInputTest {
             new ChannelDuplexHandler() {
               @Override
               public void channelRead(ChannelHandlerContext context, Object request) {
-                input.rejected();
+                input.onStreamRejected();
               }
             });
 

@@ -109,7 +109,7 @@ class StreamLimitTest {
     close();
     server = new GatewayUnderTest(GatewayUnderTest.LIMITS, MemoryPlan.DEFAULT);
     client = new H2Client(server.port.address());
-    server.member.memory.take(Share.KEY_INDEX, server.member.memory.bytesMax(Share.KEY_INDEX));
+    server.member.memory.reserve(Share.KEY_INDEX, server.member.memory.bytesMax(Share.KEY_INDEX));
     String watch =
         "POST /v3/watch HTTP/1.1\r\nCookie: %s\r\nContent-Length: 33\r\n\r\n{\"create_request\":{\"key\":\"aw==\"}}"
             .formatted("c".repeat(60 * 1024));

@@ -50,11 +50,11 @@ class KeyTreeTest {
         model.remove(removed);
       }
       if (i % 4_000 == 0) {
-        assertSame(editor.tree(), model, random, seed);
+        assertSame(editor.snapshot(), model, random, seed);
       }
     }
     model.keySet().forEach(editor::remove);
-    assertThat(editor.tree().size()).isZero();
+    assertThat(editor.snapshot().size()).isZero();
   }
 
   @Test
@@ -75,7 +75,7 @@ class KeyTreeTest {
         model.remove(key);
       }
       if (i % 250 == 0) {
-        trees.add(editor.tree());
+        trees.add(editor.snapshot());
         models.add(new TreeMap<>(model));
       }
     }
@@ -91,7 +91,7 @@ class KeyTreeTest {
     for (int i = 0; i < 10_000; i++) {
       editor.put(bytes("/registry/pods/%08d".formatted(i)), meta(i + 1, random));
     }
-    assertThat(leaves(editor.tree().root())).isLessThan(10_000 / 30);
+    assertThat(leaves(editor.snapshot().root())).isLessThan(10_000 / 30);
   }
 
   @ParameterizedTest
@@ -114,7 +114,7 @@ class KeyTreeTest {
       editor.put(key, meta);
       model.put(key, meta);
     }
-    assertSame(editor.tree(), model, random, 0);
+    assertSame(editor.snapshot(), model, random, 0);
   }
 
   @Test
@@ -129,7 +129,7 @@ class KeyTreeTest {
       editor.put(key, meta);
       model.put(key, meta);
     }
-    assertSame(editor.tree(), model, random, 0);
+    assertSame(editor.snapshot(), model, random, 0);
     for (byte[] key : List.copyOf(model.keySet())) {
       editor.remove(key);
       model.remove(key);
@@ -154,13 +154,13 @@ class KeyTreeTest {
         model.remove(key);
       }
     }
-    assertSame(editor.tree(), model, random, 0);
+    assertSame(editor.snapshot(), model, random, 0);
     KeyTreeBuilder builder = new KeyTreeBuilder();
     model.forEach(builder::append);
     KeyTree built = builder.build();
     assertSame(built, model, random, 0);
     long keyBytes = model.keySet().stream().mapToLong(key -> key.length).sum();
-    assertThat(packedBytes(editor.tree().root())).isLessThan(keyBytes * 11 / 10);
+    assertThat(packedBytes(editor.snapshot().root())).isLessThan(keyBytes * 11 / 10);
     assertThat(packedBytes(built.root())).isLessThan(keyBytes * 11 / 10);
     for (byte[] key : model.keySet()) {
       assertThat(editor.get(key)).isEqualTo(model.get(key));
@@ -177,7 +177,7 @@ class KeyTreeTest {
       random.nextBytes(key);
       editor.put(key, meta(i + 1, random));
     }
-    assertThat(packedBytes(editor.tree().root()) / keys).isLessThan(100);
+    assertThat(packedBytes(editor.snapshot().root()) / keys).isLessThan(100);
   }
 
   private static void assertSame(
@@ -203,7 +203,7 @@ class KeyTreeTest {
           expected(model, from, to));
       assertSpan(
           tree,
-          KeyRange.one(ByteString.copyFrom(from)),
+          KeyRange.ofKey(ByteString.copyFrom(from)),
           model.containsKey(from) ? List.of(from) : List.of());
     }
   }
@@ -266,7 +266,7 @@ class KeyTreeTest {
   private static long packedBytes(KeyNode node) {
     int objects = 24 + 16 + 16; // leaf, its bytes, its positions
     return switch (node) {
-      case Leaf leaf -> objects + leaf.sizeBytes() + 4L * (leaf.keys() + 1);
+      case Leaf leaf -> objects + leaf.sizeBytes() + 4L * (leaf.keyCount() + 1);
       case Inner inner -> {
         long sum = 64;
         for (int i = 0; i < inner.size(); i++) {

@@ -268,7 +268,8 @@ public final class AuthClients {
         cluster.anyHost(),
         member -> {
           long revision = member.state().auth().revision();
-          Caller caller = user.isEmpty() || !enabled ? Caller.NOBODY : new Caller(user, revision);
+          Caller caller =
+              user.isEmpty() || !enabled ? Caller.ANONYMOUS : new Caller(user, revision);
           if (user.equals(ROOT)) {
             indeterminate.add(request);
           }
@@ -277,7 +278,7 @@ public final class AuthClients {
         (applied, failure) ->
             outcome.take(
                 applied != null,
-                failure != null && Causes.of(failure) instanceof RequestFailed refused
+                failure != null && Causes.unwrap(failure) instanceof RequestFailed refused
                     ? refused.error()
                     : null));
   }

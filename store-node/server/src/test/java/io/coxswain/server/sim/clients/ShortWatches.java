@@ -111,7 +111,7 @@ final class ShortWatches {
     }
 
     @Override
-    public void cutOff() {
+    public void abort() {
       throw new AssertionError("nothing waits here");
     }
 

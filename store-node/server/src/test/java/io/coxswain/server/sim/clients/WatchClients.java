@@ -162,7 +162,7 @@ final class WatchClients {
       }
 
       @Override
-      public void cutOff() {
+      public void abort() {
         throw new AssertionError("nothing waits here");
       }
 

@@ -43,8 +43,10 @@ final class Operations {
     cluster.call(
         host,
         member -> {
-          long epoch = member.state().standing().timing().current().epoch();
-          return member.requests().retime(new Timing(epoch + 1, heartbeat, election, election));
+          long epoch = member.state().appliedMetadata().timing().current().epoch();
+          return member
+              .requests()
+              .proposeTiming(new Timing(epoch + 1, heartbeat, election, election));
         },
         (answer, _) -> {
           if (answer != null) {

@@ -117,7 +117,7 @@ final class SimulatedBootstrap {
       takePartAfter(CENSUS_PAUSE_NANOS, begun, config);
       return;
     }
-    if (host.hasLostItsDisk() && !begun.plan.founder().alone()) {
+    if (host.hasLostItsDisk() && !begun.plan.singleMemberGuard().alone()) {
       if (begun.plan.others().stream().allMatch(this::isLost)) {
         cluster.count("members held back, because all founders have lost their disks");
         host.kill();
@@ -173,7 +173,7 @@ final class SimulatedBootstrap {
     cluster.note(
         host.name(),
         "takes part as %x at %s"
-            .formatted(begun.identity.memberId(), core.state().standing().index()));
+            .formatted(begun.identity.memberId(), core.state().appliedMetadata().index()));
   }
 
   /// Whether a batch that a power failure cuts off is told from damage rests on what was there before it. A disk may change bits there at
@@ -208,8 +208,8 @@ final class SimulatedBootstrap {
   }
 
   private boolean isAdmitted(Bootstrap.Plan plan) throws IOException {
-    return plan.answersNeeded() == 0
-        || (isAnswered(plan, plan.question()) && isAnswered(plan, plan.registration()));
+    return plan.repliesNeeded() == 0
+        || (isAnswered(plan, plan.checkRequest()) && isAnswered(plan, plan.registrationRequest()));
   }
 
   private boolean isAnswered(Bootstrap.Plan plan, RecallRequest request) {
@@ -217,12 +217,12 @@ final class SimulatedBootstrap {
     int counted = RemotePeers.requireUnknown(answers, request.getMemberId());
     return plan.revisedBy(answers)
         .map(revised -> isAnswered(revised, request))
-        .orElse(counted >= plan.answersNeeded());
+        .orElse(counted >= plan.repliesNeeded());
   }
 
   /// The cluster that members at these addresses belong to.
   Bootstrap.Census.Cluster find(List<List<URI>> addresses) {
-    return RemotePeers.newest(ask(addresses, RecallRequest.getDefaultInstance()))
+    return RemotePeers.newestCluster(ask(addresses, RecallRequest.getDefaultInstance()))
         .orElseThrow(NobodyAnswers::new);
   }
 

@@ -166,7 +166,7 @@ public final class SimulatedCluster {
             .toList();
     Optional<ConfState> newest =
         lives.stream()
-            .map(life -> life.core().orElseThrow().state().standing())
+            .map(life -> life.core().orElseThrow().state().appliedMetadata())
             .max(Comparator.comparingLong(AppliedMetadata::index))
             .map(AppliedMetadata::conf);
     return lives.stream()
@@ -190,7 +190,8 @@ public final class SimulatedCluster {
     return leader().flatMap(SimulatedHost::core).stream()
         .flatMap(leader ->
             running().stream()
-                .filter(member -> leader.state().standing().members().contains(member.memberId())))
+                .filter(member ->
+                    leader.state().appliedMetadata().members().contains(member.memberId())))
         .toList();
   }
 
@@ -198,7 +199,7 @@ public final class SimulatedCluster {
   public List<SimulatedHost> voters() {
     return leader()
         .flatMap(SimulatedHost::core)
-        .map(leader -> leader.state().standing().conf())
+        .map(leader -> leader.state().appliedMetadata().conf())
         .stream()
         .flatMap(conf ->
             hosts().stream()
@@ -318,13 +319,14 @@ public final class SimulatedCluster {
   public void requireEqualStates() {
     Map<Long, MemberCore.Running> byIndex = new HashMap<>();
     for (MemberCore.Running member : running()) {
-      assertThat(member.state().standing().members().isRemoved(member.memberId()))
+      assertThat(member.state().appliedMetadata().members().isRemoved(member.memberId()))
           .as("%x goes on though it was removed", member.memberId())
           .isFalse();
-      MemberCore.Running other = byIndex.putIfAbsent(member.state().standing().index(), member);
+      MemberCore.Running other =
+          byIndex.putIfAbsent(member.state().appliedMetadata().index(), member);
       if (other != null) {
         assertThat(member.state().hash(0)).isEqualTo(other.state().hash(0));
-        assertThat(member.state().standing()).isEqualTo(other.state().standing());
+        assertThat(member.state().appliedMetadata()).isEqualTo(other.state().appliedMetadata());
       }
     }
   }
@@ -335,13 +337,13 @@ public final class SimulatedCluster {
     if (leader.isEmpty()) {
       return false;
     }
-    var standing = leader.get().state().standing();
+    var standing = leader.get().state().appliedMetadata();
     List<Long> alive =
         new ArrayList<>(running().stream().map(MemberCore.Running::memberId).toList());
     return alive.containsAll(standing.conf().voters())
         && alive.containsAll(standing.conf().learners())
         && leader.get().consensus().view().commit() == standing.index()
         && members().stream()
-            .allMatch(member -> member.state().standing().index() == standing.index());
+            .allMatch(member -> member.state().appliedMetadata().index() == standing.index());
   }
 }

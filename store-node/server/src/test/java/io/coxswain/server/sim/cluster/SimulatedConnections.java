@@ -67,7 +67,7 @@ final class SimulatedConnections {
       ended.run();
       boolean stood = standing.remove(to, this);
       if (stood) {
-        meter(to).down();
+        meter(to).markDown();
         alive().inbox.onUnreachable(to);
       }
       return stood;
@@ -138,7 +138,7 @@ final class SimulatedConnections {
 
   void settling(boolean now) {
     settling = now;
-    meters.values().forEach(meter -> meter.settling(now));
+    meters.values().forEach(meter -> meter.setSettling(now));
   }
 
   private LinkMeter meter(long id) {
@@ -186,7 +186,8 @@ final class SimulatedConnections {
       PeerIdentity self = alive().identity;
       lifeOf(id)
           .ifPresent(other ->
-              other.progress.heard(self.memberId(), self.bootId(), alive().inbox.appliedIndex()));
+              other.progress.recordApplied(
+                  self.memberId(), self.bootId(), alive().inbox.appliedIndex()));
       boolean peerSettling = lifeOf(id).filter(other -> other.links.isSettling()).isPresent();
       cluster
           .kernels()
@@ -198,9 +199,9 @@ final class SimulatedConnections {
 
   private void measure(long id, SimulatedKernels.Echo echo, boolean peerSettling) {
     long now = alive().clock.showing();
-    meter(id).inspected(now, echo.kernel(), echo.direct());
-    meter(id).answered(now, echo.roundTripNanos(), peerSettling);
-    meter(id).retransmitted(now, echo.retransmissions());
+    meter(id).recordTcpInfo(now, echo.kernel(), echo.direct());
+    meter(id).recordEcho(now, echo.roundTripNanos(), peerSettling);
+    meter(id).recordRetransmissions(now, echo.retransmissions());
   }
 
   /// Whether its end has come to notice.
@@ -221,7 +222,7 @@ final class SimulatedConnections {
     if (connection.silentUntilNanos == Long.MAX_VALUE) {
       boolean isSaid = network.isCut(host.name(), name) && random.chance(0.5);
       connection.silentUntilNanos =
-          isSaid ? now : now + alive().peers.deadlines().silence().toNanos();
+          isSaid ? now : now + alive().peers.deadlines().redialTimeout().toNanos();
     }
     boolean over = connection.silentUntilNanos <= now;
     if (over && !network.isCut(host.name(), name)) {
@@ -252,7 +253,7 @@ final class SimulatedConnections {
       cluster.count(Mark.TOLD_OF_REMOVAL);
       alive().inbox.onRemoved();
     } else if (!standing.containsKey(id)) {
-      alive().inbox.onRemembered(id, other.get().progress.of(alive().identity.memberId()));
+      alive().inbox.onOwnProgressReported(id, other.get().progress.of(alive().identity.memberId()));
       stands(id, name, other.get().identity.bootId());
     }
   }
@@ -269,7 +270,7 @@ final class SimulatedConnections {
     }
     boots.merge(id, bootId, (before, now) -> before == 0 ? now : before);
     standing.put(id, new Connection(id, name, bootId));
-    meter(id).up(alive().clock.showing(), bootId);
+    meter(id).markUp(alive().clock.showing(), bootId);
     links.toLife(name, id, other -> other.links.called(links.introduction(id)));
     alive().inbox.onReachable(id);
   }

@@ -151,10 +151,10 @@ public final class SimulatedHost {
   /// Whether it is an initial member that has yet to bootstrap, and these peer URLs include no other initial member that could tell it
   /// of the current voters.
   boolean knowsNoneOf(List<String> peerUrls) {
-    if (tookPart || life == null || !life.plan.genesisMember()) {
+    if (tookPart || life == null || !life.plan.initialMember()) {
       return false;
     }
-    return life.plan.answersNeeded() > 0
+    return life.plan.repliesNeeded() > 0
         && life.plan.others().stream()
             .filter(urls -> peerUrls.contains(urls.getFirst().toString()))
             .flatMap(urls -> cluster.host(urls.getFirst().getHost()).stream())
@@ -224,14 +224,14 @@ public final class SimulatedHost {
               ModelStateStore.on(disk, cluster.world().split()),
               random,
               MemberCore.configuredTiming(config.timing()))
-          .before(config.bootstrap(), name);
+          .runBeforeStart(config.bootstrap(), name);
       Bootstrap.Plan plan =
           new Bootstrap(guarded, config, random, new UrlComparison(Optional::of)).plan(birth::find);
       SimulatedLife begun = birth.begin(plan, guarded);
       life = begun;
       disk.trouble().atEachCall(begun.lanes::point);
       cluster.world().mark(begun.identity.memberId());
-      if (plan.foundsAlone()) {
+      if (plan.bootstrapsAlone()) {
         birth.takePartAfter(RemotePeers.CALLED_WITHIN.toNanos(), begun, config);
       } else if (random.chance(READS_LONG_CHANCE)) {
         birth.takePartAfter(random.below(READS_LONG_NANOS_MAX), begun, config);
@@ -304,7 +304,9 @@ public final class SimulatedHost {
             .map(member ->
                 "%x %s %s"
                     .formatted(
-                        member.memberId(), member.consensus().view(), member.state().standing()))
+                        member.memberId(),
+                        member.consensus().view(),
+                        member.state().appliedMetadata()))
             .orElse(
                 isRemoved()
                     ? "was removed"

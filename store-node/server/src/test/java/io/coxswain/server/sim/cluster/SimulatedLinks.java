@@ -63,12 +63,12 @@ final class SimulatedLinks implements MemberNetwork {
 
   /// What this member says first to who is called.
   Route introduction(long to) {
-    return addresses.introduce(to);
+    return addresses.handshakeRoute(to);
   }
 
   /// Another member has opened a connection to this one.
   void called(Route route) {
-    if (addresses.called(route)) {
+    if (addresses.learnFrom(route)) {
       cluster.count(Mark.UNKNOWN_CALLER);
       connections.update(addresses.others());
     }
@@ -117,7 +117,7 @@ final class SimulatedLinks implements MemberNetwork {
     }
     if (purpose == Purpose.CONTROL
         || cluster.network().mtu().passes(host.name(), to.get(), bytes)) {
-      Consumer<SimulatedLife> noted = other -> receptionAt(other).arrived(purpose);
+      Consumer<SimulatedLife> noted = other -> receptionAt(other).recordArrival(purpose);
       cluster
           .network()
           .send(
@@ -149,8 +149,8 @@ final class SimulatedLinks implements MemberNetwork {
           0,
           true,
           other -> {
-            receptionAt(other).applied(applied);
-            receptionAt(other).reported(report);
+            receptionAt(other).setAppliedIndex(applied);
+            receptionAt(other).setReport(report);
           });
     }
   }
@@ -174,7 +174,7 @@ final class SimulatedLinks implements MemberNetwork {
                 life,
                 () -> {
                   if (!life.inbox.isRemoved(self.memberId())
-                      && !life.inbox.hasForgotten(self.memberId())) {
+                      && !life.inbox.revealsDataLoss(self.memberId())) {
                     boolean speaks = host.life().filter(now -> now.links == this).isPresent();
                     if (speaks && other.isAside() != host.isAside()) {
                       throw new AssertionError(
@@ -308,12 +308,12 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, LinkFigures> figures() {
+  public Map<Long, LinkFigures> linkStats() {
     return connections.figures();
   }
 
   @Override
-  public void settling(boolean settling) {
+  public void setSettling(boolean settling) {
     connections.settling(settling);
   }
 

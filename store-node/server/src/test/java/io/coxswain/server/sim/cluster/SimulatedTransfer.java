@@ -67,7 +67,7 @@ final class SimulatedTransfer {
   private void open(Message.InstallSnapshot message, String directory, String target)
       throws IOException {
     long caller = from.identity.memberId();
-    if (to.inbox.isRemoved(caller) || to.inbox.hasForgotten(caller)) {
+    if (to.inbox.isRemoved(caller) || to.inbox.revealsDataLoss(caller)) {
       throw new IOException("the sender is turned away");
     }
     if (to.arriving != null) {
@@ -114,7 +114,7 @@ final class SimulatedTransfer {
     } else if (receiver.life().filter(to::equals).isEmpty()) {
       failAtSender("the connection broke");
     } else {
-      moved(from.peers.deadlines().snapshotSilence());
+      moved(from.peers.deadlines().snapshotIdleTimeout());
       receiver.outside(
           to,
           () -> {

@@ -26,7 +26,7 @@ final class TuningObserver {
   /// A move for health is wanted in two checks in a row, so its reason is published before the second one.
   void beforeHealthCheck(MemberCore.Running member) {
     Health health = member.health().health();
-    if (member.consensus().leads()
+    if (member.consensus().isLeader()
         && (health.getSickness() != Health.Sickness.NONE || health.getBrokenLinksCount() > 0)) {
       unhealthyTerm = member.consensus().view().term();
     }
@@ -47,7 +47,7 @@ final class TuningObserver {
       assertThat(member.membership().current().byId(to).filter(Member::isTieBreaker))
           .as("a tie-breaker as the successor")
           .isEmpty();
-      if (member.consensus().leads() && !tieBreaker) {
+      if (member.consensus().isLeader() && !tieBreaker) {
         List<Long> unfit = member.tuner().assessment().getUnfitIdsList();
         assertThat(unfit).as("the successor is fit").doesNotContain(to);
         assertThat(
@@ -71,13 +71,13 @@ final class TuningObserver {
     assertThat(next.electionNanos() / 1_000_000).isLessThanOrEqualTo(longest);
     assertThat(next.heartbeatNanos() / 1_000_000)
         .isGreaterThanOrEqualTo(policy.getFast() ? 20 : 50);
-    Timing before = member.state().standing().timing().current();
+    Timing before = member.state().appliedMetadata().timing().current();
     boolean lowers =
         before.epoch() + 1 == next.epoch()
             && next.electionNanos() < before.electionNanos()
             && before.electionNanos() / 1_000_000 <= longest;
     PlannerMemory memory = member.tuner().assessment().getMemory();
-    if (lowers && member.consensus().leads() && memory.getStallsCount() < 3) {
+    if (lowers && member.consensus().isLeader() && memory.getStallsCount() < 3) {
       boolean belowDefault = next.electionNanos() / 1_000_000 < 1000;
       assertThat(memory.getObservedMillis())
           .as("time observed before a decrease that no stalls ask for")

@@ -72,9 +72,9 @@ record Backup(ByteString file, long index, StateModel state) {
 
   private static final class NoWatchers implements WatchFeed {
     @Override
-    public void applied(List<AppliedRevision> revisions) {}
+    public void onApplied(List<AppliedRevision> revisions) {}
 
     @Override
-    public void restarted(long revision) {}
+    public void restartAt(long revision) {}
   }
 }

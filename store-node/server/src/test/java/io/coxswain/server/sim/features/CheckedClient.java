@@ -155,7 +155,7 @@ final class CheckedClient {
       this.method = method;
       this.request = request;
       this.onSuccess = onSuccess;
-      this.appliedAtStart = member.state().standing().index();
+      this.appliedAtStart = member.state().appliedMetadata().index();
       this.diskWasLow = member.space().isLow();
     }
 

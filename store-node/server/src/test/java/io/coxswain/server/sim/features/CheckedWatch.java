@@ -55,7 +55,7 @@ final class CheckedWatch implements SimulatedCall.Receiver {
     this.log = session.model().log();
     this.user = session.client().knownAs(session.anyUser());
     this.request = draw(session);
-    this.appliedAtStart = host.core().orElseThrow().state().standing().index();
+    this.appliedAtStart = host.core().orElseThrow().state().appliedMetadata().index();
     this.call = session.client().open(host, user, WatchGrpc.getWatchMethod(), this);
   }
 

@@ -160,7 +160,7 @@ final class KeyRequests {
     while (true) {
       TxnRequest txn = txn(0);
       try {
-        RequestChecks.txn(txn, ApiLimits.DEFAULT.maxTxnOps());
+        RequestChecks.checkTxn(txn, ApiLimits.DEFAULT.maxTxnOps());
         return txn;
       } catch (RequestFailed invalid) {
         assertThat(invalid.error()).isEqualTo(WireError.DUPLICATE_KEY);

@@ -19,10 +19,10 @@ final class LargeValues {
   private static final int KEYS = 5;
 
   /// All keys but the last fill a piece.
-  static final int BYTES = (int) KvWrites.PIECE_BYTES / (KEYS - 1) + 1000;
+  static final int BYTES = (int) KvWrites.CHUNK_BYTES / (KEYS - 1) + 1000;
 
   /// The simulated state store writes all of its content at every flush, so the history must stay small.
-  private static final long HISTORY_BYTES_MAX = 2 * KvWrites.PIECE_BYTES;
+  private static final long HISTORY_BYTES_MAX = 2 * KvWrites.CHUNK_BYTES;
 
   private final Session session;
   private final SeededRandomness random;

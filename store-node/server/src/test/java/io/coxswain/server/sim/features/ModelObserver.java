@@ -51,7 +51,7 @@ public final class ModelObserver implements MemberObserver {
   public void started(MemberCore.Running member) {
     if (forksAtNextStart) {
       forksAtNextStart = false;
-      log = log.forkAt(member.state().standing().index());
+      log = log.forkAt(member.state().appliedMetadata().index());
     }
     requireState(member);
   }
@@ -74,7 +74,7 @@ public final class ModelObserver implements MemberObserver {
   }
 
   public void requireState(MemberCore.Running member) {
-    long index = member.state().standing().index();
+    long index = member.state().appliedMetadata().index();
     // A member that joins a restored cluster is empty until it receives a snapshot.
     StateModel expected = index == 0 ? StateModel.empty() : log.step(index).state();
     new StateCheck("member %x".formatted(member.memberId()), member.state(), expected)

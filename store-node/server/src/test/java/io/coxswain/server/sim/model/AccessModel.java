@@ -2,7 +2,7 @@ package io.coxswain.server.sim.model;
 
 import static io.coxswain.api.auth.Permission.Type.READ;
 import static io.coxswain.api.auth.Permission.Type.WRITE;
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.AuthModel.ROOT;
 import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 import static io.coxswain.server.sim.model.KeyHistory.isWithin;
@@ -70,19 +70,19 @@ record AccessModel(StateModel state, Caller caller) {
       case InternalAuthenticateRequest _ -> requireCurrent();
       default -> {
         requireKnown();
-        refuseIf(
+        rejectIf(
             !state.auth().user(caller.user()).roles().contains(ROOT), WireError.PERMISSION_DENIED);
       }
     }
   }
 
   private void requireKnown() {
-    refuseIf(!caller.isKnown(), WireError.USER_EMPTY);
+    rejectIf(!caller.isAuthenticated(), WireError.USER_EMPTY);
   }
 
   private void requireCurrent() {
     requireKnown();
-    refuseIf(caller.authRevision() < state.auth().revision(), WireError.AUTH_OLD_REVISION);
+    rejectIf(caller.authRevision() < state.auth().revision(), WireError.AUTH_OLD_REVISION);
   }
 
   private void requireLease(Permission.Type type, long lease) {
@@ -118,7 +118,7 @@ record AccessModel(StateModel state, Caller caller) {
             .map(each ->
                 each.getRangeEnd().isEmpty() ? each.getKey().concat(UNBOUNDED) : each.getRangeEnd())
             .filter(point -> isWithin(point, key, end));
-    refuseIf(
+    rejectIf(
         Stream.concat(Stream.of(key), ends).anyMatch(point -> !covers(granted, point)),
         WireError.PERMISSION_DENIED);
   }

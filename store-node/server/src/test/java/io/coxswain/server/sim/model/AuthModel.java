@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.KeyHistory.BYTEWISE;
 import static io.coxswain.server.sim.model.KeyHistory.isWithin;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -109,8 +109,8 @@ public final class AuthModel {
     AuthModel next = copy();
     switch (request) {
       case AuthEnableRequest _ -> {
-        refuseIf(find(ROOT).isEmpty(), WireError.ROOT_USER_NOT_EXIST);
-        refuseIf(!holds(ROOT, ROOT), WireError.ROOT_ROLE_NOT_EXIST);
+        rejectIf(find(ROOT).isEmpty(), WireError.ROOT_USER_NOT_EXIST);
+        rejectIf(!holds(ROOT, ROOT), WireError.ROOT_ROLE_NOT_EXIST);
         next.enabled = true;
       }
       case AuthDisableRequest _ -> {
@@ -118,7 +118,7 @@ public final class AuthModel {
         next.enabled = false;
       }
       case InternalAuthenticateRequest login -> {
-        refuseIf(!enabled, WireError.AUTH_NOT_ENABLED);
+        rejectIf(!enabled, WireError.AUTH_NOT_ENABLED);
         var _ = user(login.getName());
       }
       case AuthUserGrantRoleRequest grant when holds(grant.getUser(), grant.getRole()) -> {}
@@ -133,32 +133,32 @@ public final class AuthModel {
   private void changeUserOrRole(Message request) {
     switch (request) {
       case AuthUserAddRequest add -> {
-        refuseIf(users.containsKey(add.getName()), WireError.USER_ALREADY_EXIST);
+        rejectIf(users.containsKey(add.getName()), WireError.USER_ALREADY_EXIST);
         users.put(
             add.getName(),
             new Account("", add.getOptions().getNoPassword(), List.of())
                 .withHash(add.getHashedPassword()));
       }
       case AuthUserDeleteRequest delete -> {
-        refuseIf(enabled && delete.getName().equals(ROOT), WireError.INVALID_AUTH_MGMT);
-        refuseIf(users.remove(delete.getName()) == null, WireError.USER_NOT_FOUND);
+        rejectIf(enabled && delete.getName().equals(ROOT), WireError.INVALID_AUTH_MGMT);
+        rejectIf(users.remove(delete.getName()) == null, WireError.USER_NOT_FOUND);
       }
       case AuthUserChangePasswordRequest change ->
           users.put(change.getName(), user(change.getName()).withHash(change.getHashedPassword()));
       case AuthUserGrantRoleRequest grant -> {
         Account account = user(grant.getUser());
-        refuseIf(
+        rejectIf(
             !grant.getRole().equals(ROOT) && !hasRole(grant.getRole()), WireError.ROLE_NOT_FOUND);
         users.put(
             grant.getUser(),
             account.withRoles(Stream.concat(account.roles().stream(), Stream.of(grant.getRole()))));
       }
       case AuthUserRevokeRoleRequest revoke -> {
-        refuseIf(
+        rejectIf(
             enabled && revoke.getName().equals(ROOT) && revoke.getRole().equals(ROOT),
             WireError.INVALID_AUTH_MGMT);
         Account account = user(revoke.getName());
-        refuseIf(!account.roles().contains(revoke.getRole()), WireError.ROLE_NOT_GRANTED);
+        rejectIf(!account.roles().contains(revoke.getRole()), WireError.ROLE_NOT_GRANTED);
         users.put(revoke.getName(), account.without(revoke.getRole()));
       }
       default -> changeRole(request);
@@ -168,16 +168,16 @@ public final class AuthModel {
   private void changeRole(Message request) {
     switch (request) {
       case AuthRoleAddRequest add ->
-          refuseIf(
+          rejectIf(
               roles.putIfAbsent(add.getName(), List.of()) != null, WireError.ROLE_ALREADY_EXIST);
       case AuthRoleDeleteRequest delete -> {
-        refuseIf(enabled && delete.getRole().equals(ROOT), WireError.INVALID_AUTH_MGMT);
-        refuseIf(roles.remove(delete.getRole()) == null, WireError.ROLE_NOT_FOUND);
+        rejectIf(enabled && delete.getRole().equals(ROOT), WireError.INVALID_AUTH_MGMT);
+        rejectIf(roles.remove(delete.getRole()) == null, WireError.ROLE_NOT_FOUND);
         users.replaceAll((_, account) -> account.without(delete.getRole()));
       }
       case AuthRoleGrantPermissionRequest grant -> {
         Permission added = grant.getPerm();
-        refuseIf(
+        rejectIf(
             !isWithin(added.getKey(), added.getKey(), added.getRangeEnd()),
             WireError.INVALID_AUTH_MGMT);
         roles.put(
@@ -190,7 +190,7 @@ public final class AuthModel {
       case AuthRoleRevokePermissionRequest revoke -> {
         List<Permission> rest =
             others(revoke.getRole(), revoke.getKey(), revoke.getRangeEnd()).toList();
-        refuseIf(rest.equals(roles.put(revoke.getRole(), rest)), WireError.PERMISSION_NOT_GRANTED);
+        rejectIf(rest.equals(roles.put(revoke.getRole(), rest)), WireError.PERMISSION_NOT_GRANTED);
       }
       default -> throw new AssertionError("the model does not know " + request.getClass());
     }

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.KeyHistory.BYTEWISE;
 import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 
@@ -41,14 +41,14 @@ public record KeyModel(KeyHistory history, long revision, long compacted) {
   }
 
   KeyModel compact(long at) {
-    refuseIf(at <= compacted, WireError.COMPACTED);
-    refuseIf(at > revision, WireError.FUTURE_REV);
+    rejectIf(at <= compacted, WireError.COMPACTED);
+    rejectIf(at > revision, WireError.FUTURE_REV);
     return new KeyModel(history, revision, at);
   }
 
   void requireReadable(long at) {
-    refuseIf(at > revision, WireError.FUTURE_REV);
-    refuseIf(at > 0 && at < compacted, WireError.COMPACTED);
+    rejectIf(at > revision, WireError.FUTURE_REV);
+    rejectIf(at > 0 && at < compacted, WireError.COMPACTED);
   }
 
   ResponseHeader header() {

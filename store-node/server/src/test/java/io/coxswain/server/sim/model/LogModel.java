@@ -95,7 +95,7 @@ public final class LogModel {
           case Outcome.Refused refused -> step.reply().equals(new Reply.Failure(refused.error()));
           case Outcome.Answered answered ->
               step.reply() instanceof Reply.Success success
-                  && success.revision() == answered.answer().revision();
+                  && success.revision() == answered.result().revision();
           case Outcome.Unanswerable _, Outcome.Silent _, Outcome.MembersChanged _ ->
               step.reply() instanceof Reply.Success;
         };

@@ -161,7 +161,7 @@ public record ResponseCheck(String user, Message request, List<Step> local, List
   }
 
   private boolean isWrite(Step step, Reply reply) {
-    if ((step.caller().isKnown() && !step.caller().user().equals(user))
+    if ((step.caller().isAuthenticated() && !step.caller().user().equals(user))
         || !isProposalOf(step.request())) {
       return false;
     }

@@ -22,7 +22,8 @@ public record StateCheck(String subject, AppliedState actual, StateModel expecte
     require("compacted revision", actual.compactedRevision(), Math.max(0, keys.compacted()));
     require("keys", actual.range(RangeQuery.ofRange(UNBOUNDED, UNBOUNDED)).keyValues(), keys.all());
     require("alarms", Set.copyOf(actual.alarms()), expected.alarms());
-    require("feature level", actual.standing().features().level().number(), expected.level());
+    require(
+        "feature level", actual.appliedMetadata().features().level().number(), expected.level());
     require("number of leases", leaseCount, expected.leases().size());
     for (long lease : expected.leases().keySet()) {
       require("keys of lease " + lease, keysOfLease.apply(lease), keys.keysOf(lease));
@@ -42,7 +43,9 @@ public record StateCheck(String subject, AppliedState actual, StateModel expecte
       AuthReads.Password password = auth.password(name).orElseThrow();
       List<String> roles = auth.rolesOf(name).stream().map(ByteString::toStringUtf8).toList();
       require(
-          "user " + name, new AuthModel.Account(password.hash(), password.none(), roles), account);
+          "user " + name,
+          new AuthModel.Account(password.hash(), password.noPassword(), roles),
+          account);
     });
     model.roles.forEach((name, permissions) ->
         require(
@@ -66,7 +69,7 @@ public record StateCheck(String subject, AppliedState actual, StateModel expecte
           require("bytes of tenant " + name, usage.bytes(), model.bytes(expected.keys()));
           require(
               "leases of tenant " + name,
-              actual.leasesOf(model.tenant()),
+              actual.leaseCount(model.tenant()),
               model.leases(expected.leases()));
         });
   }
@@ -75,7 +78,7 @@ public record StateCheck(String subject, AppliedState actual, StateModel expecte
     if (!found.equals(wanted)) {
       throw new AssertionError(
           "%s differs from the model at entry %d: %s%nexpected %.2000s%nbut was %.2000s"
-              .formatted(subject, actual.standing().index(), part, wanted, found));
+              .formatted(subject, actual.appliedMetadata().index(), part, wanted, found));
     }
   }
 }

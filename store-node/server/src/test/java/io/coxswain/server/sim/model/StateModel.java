@@ -77,7 +77,7 @@ public record StateModel(
   /// @param user empty for a client without a token
   public Optional<WireError> denial(String user, Message request) {
     try {
-      new AccessModel(this, user.isEmpty() ? Caller.NOBODY : new Caller(user, auth.revision()))
+      new AccessModel(this, user.isEmpty() ? Caller.ANONYMOUS : new Caller(user, auth.revision()))
           .require(request);
       return Optional.empty();
     } catch (RequestFailed denied) {

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 
 import com.google.protobuf.Message;
 import io.coxswain.api.error.WireError;
@@ -43,8 +43,8 @@ public record Step(Caller caller, Message request, Reply reply, StateModel state
   /// @param before the newest state of its history
   public static Step apply(StateModel before, Caller caller, Message request) {
     try {
-      refuseIf(before.isRaised(AlarmType.CORRUPT) && changesData(request), WireError.CORRUPT);
-      refuseIf(before.alarmRejects(request), WireError.NO_SPACE);
+      rejectIf(before.isRaised(AlarmType.CORRUPT) && changesData(request), WireError.CORRUPT);
+      rejectIf(before.alarmRejects(request), WireError.NO_SPACE);
       new AccessModel(before, caller).require(request);
       Draft next = new Draft(before, caller.user());
       Message response = next.apply(request);
@@ -123,21 +123,21 @@ public record Step(Caller caller, Message request, Reply reply, StateModel state
     private Message write(Message request) {
       TxnModel txn = new TxnModel(keys);
       txn.check(request, leases.keySet());
-      refuseIf(before.tenantRejects(user, request), WireError.NO_SPACE);
+      rejectIf(before.tenantRejects(user, request), WireError.NO_SPACE);
       Message response = txn.run(request);
       keys = txn.keys();
       return response;
     }
 
     private void grant(LeaseGrantRequest grant) {
-      refuseIf(leases.containsKey(grant.getID()), WireError.LEASE_EXIST);
-      refuseIf(before.tenantRejects(user, grant), WireError.NO_SPACE);
+      rejectIf(leases.containsKey(grant.getID()), WireError.LEASE_EXIST);
+      rejectIf(before.tenantRejects(user, grant), WireError.NO_SPACE);
       boolean storesOwner = level >= FeatureLevel.TWO.number() || !tenants.isEmpty();
       leases.put(grant.getID(), storesOwner ? user : "");
     }
 
     private void revoke(long lease) {
-      refuseIf(leases.remove(lease) == null, WireError.LEASE_NOT_FOUND);
+      rejectIf(leases.remove(lease) == null, WireError.LEASE_NOT_FOUND);
       TxnModel txn = new TxnModel(keys);
       keys.keysOf(lease).forEach(txn::delete);
       keys = txn.keys();

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.contract.RequestFailed.refuseIf;
+import static io.coxswain.server.contract.RequestFailed.rejectIf;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
@@ -78,9 +78,9 @@ final class TxnModel {
       } else if (operation instanceof DeleteRangeRequest delete) {
         deleted.addAll(before.within(delete.getKey(), delete.getRangeEnd()));
       } else if (operation instanceof PutRequest put) {
-        refuseIf(
+        rejectIf(
             put.getLease() != 0 && !leases.contains(put.getLease()), WireError.LEASE_NOT_FOUND);
-        refuseIf(
+        rejectIf(
             (put.getIgnoreValue() || put.getIgnoreLease())
                 && before.get(put.getKey()).map(deleted::contains).orElse(true),
             WireError.KEY_NOT_FOUND);

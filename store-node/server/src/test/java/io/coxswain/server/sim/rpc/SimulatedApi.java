@@ -62,7 +62,7 @@ public final class SimulatedApi {
         new ExportLane(
             mailbox,
             member.state()::scanStore,
-            () -> member.state().standing().index(),
+            () -> member.state().appliedMetadata().index(),
             ExportedStore.TIMING,
             life.clock);
     mailbox.start(exports);
@@ -97,7 +97,7 @@ public final class SimulatedApi {
 
   /// The bytes that responses and watch events hold.
   public long heldBytes() {
-    return memory.taken(Share.ANSWERS) + memory.taken(Share.WATCHES);
+    return memory.used(Share.ANSWERS) + memory.used(Share.WATCHES);
   }
 
   void execute(Runnable task) {

@@ -151,7 +151,7 @@ final class ChangedState {
     try {
       victim.core().orElseThrow().state().flush();
       victim.kill();
-      String directory = new StateDirectory(victim.disk()).current(0);
+      String directory = new StateDirectory(victim.disk()).recoverCurrent(0);
       try (StateStore store = ModelStateStore.on(victim.disk(), random.split()).open(directory)) {
         byte[] key = {};
         byte[] record = {};

@@ -37,13 +37,13 @@ class ConsensusCountsTest {
   @Test
   void aHeartbeatIsLateMoreThanTwoIntervalsAfterTheOneBefore() {
     HeartbeatDelays beats = new HeartbeatDelays();
-    beats.sent(beat(2, 5), 0);
-    beats.sent(beat(2, 5), 200 * MILLI);
-    beats.sent(beat(3, 5), 1000 * MILLI);
-    beats.sent(beat(2, 6), 1000 * MILLI);
-    assertThat(beats.late()).as("in time, to another, in another term").isZero();
-    beats.sent(beat(2, 6), 1201 * MILLI);
-    assertThat(beats.late()).isEqualTo(1);
+    beats.recordSent(beat(2, 5), 0);
+    beats.recordSent(beat(2, 5), 200 * MILLI);
+    beats.recordSent(beat(3, 5), 1000 * MILLI);
+    beats.recordSent(beat(2, 6), 1000 * MILLI);
+    assertThat(beats.lateCount()).as("in time, to another, in another term").isZero();
+    beats.recordSent(beat(2, 6), 1201 * MILLI);
+    assertThat(beats.lateCount()).isEqualTo(1);
   }
 
   @Test
@@ -69,20 +69,20 @@ class ConsensusCountsTest {
   void aReadRoundWithoutAnAnswerIsSlow() {
     ReadIndexBatches rounds = new ReadIndexBatches(() -> 1);
     rounds.add(new ConsensusEvent.Read(new CompletableFuture<>(), 0));
-    assertThat(rounds.close(0)).hasValue(1);
+    assertThat(rounds.startRound(0)).hasValue(1);
     rounds.countSlow(499, 500);
-    assertThat(rounds.slow()).isZero();
+    assertThat(rounds.slowRounds()).isZero();
     rounds.countSlow(500, 500);
     rounds.countSlow(1000, 500);
-    assertThat(rounds.slow()).isEqualTo(1);
+    assertThat(rounds.slowRounds()).isEqualTo(1);
   }
 
   @Test
   void promotionsCountWhenTheLearnerVotes() {
     AtomicReference<MemberList> members = new AtomicReference<>(listOf(true));
     PromotionCounts promotions = new PromotionCounts(members::get);
-    promotions.judged(2, new ReconfigCheck.Verdict.Denied(WireError.LEARNER_NOT_READY));
-    promotions.judged(
+    promotions.recordVerdict(2, new ReconfigCheck.Verdict.Denied(WireError.LEARNER_NOT_READY));
+    promotions.recordVerdict(
         2,
         new ReconfigCheck.Verdict.Allowed(
             new ConfChange(ConfChange.Kind.ADD_VOTER, 2, Bytes.EMPTY)));

@@ -56,7 +56,7 @@ final class FarCluster {
   boolean allApplied() {
     long commit = leader().consensus().view().commit();
     return cluster.running().stream()
-        .allMatch(member -> member.state().standing().index() == commit);
+        .allMatch(member -> member.state().appliedMetadata().index() == commit);
   }
 
   boolean allPublished() {

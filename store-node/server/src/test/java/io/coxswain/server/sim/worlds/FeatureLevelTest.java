@@ -116,7 +116,7 @@ class FeatureLevelTest {
 
   private List<FeatureLevel> levels() {
     return cluster.running().stream()
-        .map(member -> member.state().standing().features().level())
+        .map(member -> member.state().appliedMetadata().features().level())
         .toList();
   }
 

@@ -109,7 +109,7 @@ final class Injection {
   }
 
   private static boolean is(Finding finding, Cause cause) {
-    return finding.getCause().equals(cause.word());
+    return finding.getCause().equals(cause.label());
   }
 
   private void begin() {

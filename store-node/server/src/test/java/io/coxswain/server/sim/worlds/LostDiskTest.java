@@ -63,7 +63,7 @@ class LostDiskTest {
     }
     assertThat(cluster.running())
         .allSatisfy(member ->
-            assertThat(member.state().standing().members().members())
+            assertThat(member.state().appliedMetadata().members().members())
                 .allSatisfy(known -> assertThat(known.name()).isEmpty()));
   }
 
@@ -233,45 +233,46 @@ class LostDiskTest {
   @Test
   void aBirthThatWasCutOffKeepsItsMarkUntilThereIsALog() throws IOException {
     SimulatedDisk disk = new SimulatedDisk(new SeededRandomness(1));
-    long first = new DirectoryId(disk, () -> 6).drawn();
+    long first = new DirectoryId(disk, () -> 6).getOrCreate();
     disk.crash();
     DirectoryId again = new DirectoryId(disk, () -> 8);
-    assertThat(again.drawn()).isEqualTo(first).isNotEqualTo(DirectoryId.NONE);
-    again.forget();
+    assertThat(again.getOrCreate()).isEqualTo(first).isNotEqualTo(DirectoryId.NONE);
+    again.delete();
     disk.crash();
-    assertThat(new DirectoryId(disk, () -> 8).found()).isEqualTo(DirectoryId.NONE);
+    assertThat(new DirectoryId(disk, () -> 8).read()).isEqualTo(DirectoryId.NONE);
   }
 
   @Test
   void onlyTheFirstMarkUnderAnIdIsNotedForGood() throws IOException {
     SimulatedDisk disk = new SimulatedDisk(new SeededRandomness(1));
     DirectoryIds births = DirectoryIds.read(disk, Runnable::run);
-    births.note(1, 11).join();
-    births.note(2, -22).join();
-    births.note(1, 12).join();
+    births.register(1, 11).join();
+    births.register(2, -22).join();
+    births.register(1, 12).join();
     disk.crash();
 
     DirectoryIds later = DirectoryIds.read(disk, Runnable::run);
-    assertThat(later.holdsAnother(1, 11)).isFalse();
-    assertThat(later.holdsAnother(1, 12)).isTrue();
-    assertThat(later.holdsAnother(2, DirectoryId.NONE)).isTrue();
-    assertThat(later.holdsAnother(3, 12)).isFalse();
+    assertThat(later.hasDifferentId(1, 11)).isFalse();
+    assertThat(later.hasDifferentId(1, 12)).isTrue();
+    assertThat(later.hasDifferentId(2, DirectoryId.NONE)).isTrue();
+    assertThat(later.hasDifferentId(3, 12)).isFalse();
     disk.trouble().failSyncsAfter(0);
-    assertThatThrownBy(() -> later.note(3, 13).join()).hasRootCauseInstanceOf(IOException.class);
-    assertThat(later.holdsAnother(3, DirectoryId.NONE)).isFalse();
+    assertThatThrownBy(() -> later.register(3, 13).join())
+        .hasRootCauseInstanceOf(IOException.class);
+    assertThat(later.hasDifferentId(3, DirectoryId.NONE)).isFalse();
   }
 
   @Test
   void damagedNotesAreNoNotes() throws IOException {
     SimulatedDisk disk = new SimulatedDisk(new SeededRandomness(1));
-    DirectoryIds.read(disk, Runnable::run).note(1, 11).join();
-    new DirectoryId(disk, () -> 6).drawn();
+    DirectoryIds.read(disk, Runnable::run).register(1, 11).join();
+    new DirectoryId(disk, () -> 6).getOrCreate();
     disk.flipBits("member/births", 3, 0x40);
     disk.flipBits("member/birth-mark", 3, 0x40);
 
     assertThatThrownBy(() -> DirectoryIds.read(disk, Runnable::run))
         .hasMessageContaining("member/births");
-    assertThatThrownBy(() -> new DirectoryId(disk, () -> 6).found())
+    assertThatThrownBy(() -> new DirectoryId(disk, () -> 6).read())
         .hasMessageContaining("member/birth-mark");
   }
 }

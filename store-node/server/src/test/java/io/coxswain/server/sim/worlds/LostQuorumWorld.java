@@ -53,13 +53,13 @@ final class LostQuorumWorld {
   }
 
   private static boolean isOneOfSeveral(MemberCore.Running member) {
-    MemberList members = member.state().standing().members();
+    MemberList members = member.state().appliedMetadata().members();
     return members.contains(member.memberId()) && members.members().size() > 1;
   }
 
   void recoverFrom(SimulatedHost survivor) {
     MemberCore.Running left = survivor.core().orElseThrow();
-    long applied = left.state().standing().index();
+    long applied = left.state().appliedMetadata().index();
     LogModel before = model.log();
     Set<Feature> features = model.inEffect();
     String flag = loseOthers(survivor, left.clusterId());
@@ -85,12 +85,12 @@ final class LostQuorumWorld {
     // etcd's flag cuts what the disk does not know to be committed, up to 100 ms of it.
     boolean keepsAll = !flag.equals("--force-new-cluster");
     if (keepsAll) {
-      assertThat(alone.state().standing().index()).isGreaterThan(applied);
+      assertThat(alone.state().appliedMetadata().index()).isGreaterThan(applied);
       assertThat(model.log().step(applied).reply()).isEqualTo(before.step(applied).reply());
     }
     assertThat(alone.clusterId() != left.clusterId()).isEqualTo(keepsAll);
     assertThat(alone.memberId()).isEqualTo(left.memberId());
-    assertThat(alone.state().standing().conf().voters()).containsExactly(alone.memberId());
+    assertThat(alone.state().appliedMetadata().conf().voters()).containsExactly(alone.memberId());
     cluster.count(Mark.QUORUM_RECOVERED);
     model.completed(Feature.RECOVERY, features);
   }
@@ -154,7 +154,7 @@ final class LostQuorumWorld {
     List<Long> running = oldMembers().stream().map(MemberCore.Running::memberId).toList();
     return !running.isEmpty()
         && oldMembers().stream()
-            .map(member -> member.state().standing().conf().voters())
+            .map(member -> member.state().appliedMetadata().conf().voters())
             .allMatch(
                 voters -> voters.stream().filter(running::contains).count() > voters.size() / 2);
   }

@@ -27,17 +27,17 @@ class PeerClientTest {
     cluster.run(Duration.ofSeconds(6));
     PeerClient links = host("a").life().orElseThrow().peers;
     long other = host("b").life().orElseThrow().identity.memberId();
-    assertThat(links.longConnected()).containsExactly(other);
+    assertThat(links.stablyConnectedPeers()).containsExactly(other);
 
     host("b").kill();
-    await(() -> !connected(links.figures(), other));
+    await(() -> !connected(links.linkStats(), other));
     host("b").start();
-    await(() -> connected(links.figures(), other));
-    assertThat(links.longConnected()).isEmpty();
+    await(() -> connected(links.linkStats(), other));
+    assertThat(links.stablyConnectedPeers()).isEmpty();
     cluster.run(Duration.ofSeconds(4));
-    assertThat(links.longConnected()).isEmpty();
+    assertThat(links.stablyConnectedPeers()).isEmpty();
     cluster.run(Duration.ofSeconds(2));
-    assertThat(links.longConnected()).containsExactly(other);
+    assertThat(links.stablyConnectedPeers()).containsExactly(other);
   }
 
   private static boolean connected(Map<Long, LinkFigures> links, long member) {

@@ -275,7 +275,7 @@ class RoundTripMatrixIT {
     }
 
     @Override
-    public void cutOff() {
+    public void abort() {
       throw new AssertionError("the watch was cut off");
     }
   }

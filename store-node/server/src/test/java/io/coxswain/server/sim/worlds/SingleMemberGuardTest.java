@@ -79,17 +79,17 @@ class SingleMemberGuardTest {
   @Test
   void onlyALogThatKnowsNobodyElseRaisesTheQuestion() {
     LogSnapshot alone = new LogSnapshot(90, 3, List.of(SELF), List.of());
-    assertThat(SingleMemberGuard.of(log(LogSnapshot.BIRTH, addition(1, SELF))).alone()).isTrue();
+    assertThat(SingleMemberGuard.of(log(LogSnapshot.INITIAL, addition(1, SELF))).alone()).isTrue();
     assertThat(SingleMemberGuard.of(log(alone)).alone()).isTrue();
 
-    assertThat(SingleMemberGuard.of(log(LogSnapshot.BIRTH)).alone())
+    assertThat(SingleMemberGuard.of(log(LogSnapshot.INITIAL)).alone())
         .as("has yet to join")
         .isFalse();
-    assertThat(SingleMemberGuard.of(log(LogSnapshot.BIRTH, addition(1, OTHER))).alone())
+    assertThat(SingleMemberGuard.of(log(LogSnapshot.INITIAL, addition(1, OTHER))).alone())
         .as("has joined a cluster of one")
         .isFalse();
     assertThat(
-            SingleMemberGuard.of(log(LogSnapshot.BIRTH, addition(1, SELF), addition(2, OTHER)))
+            SingleMemberGuard.of(log(LogSnapshot.INITIAL, addition(1, SELF), addition(2, OTHER)))
                 .alone())
         .as("has admitted somebody, perhaps without having applied it yet")
         .isFalse();
@@ -105,13 +105,13 @@ class SingleMemberGuardTest {
   void whatTheStateMayKnowIsWaitedFor() {
     SingleMemberGuard behindSnapshot =
         SingleMemberGuard.of(log(new LogSnapshot(90, 3, List.of(SELF), List.of())));
-    assertThat(behindSnapshot.calledBy(OTHER, Optional.empty())).isEmpty();
-    assertThat(behindSnapshot.calledBy(OTHER, Optional.of(changedAt(7)))).isEmpty();
-    assertThat(behindSnapshot.calledBy(OTHER, Optional.of(changedAt(1))))
+    assertThat(behindSnapshot.checkCaller(OTHER, Optional.empty())).isEmpty();
+    assertThat(behindSnapshot.checkCaller(OTHER, Optional.of(changedAt(7)))).isEmpty();
+    assertThat(behindSnapshot.checkCaller(OTHER, Optional.of(changedAt(1))))
         .map(StoreFault::code)
         .hasValue(FaultCode.DATA_MISSING);
-    assertThat(SingleMemberGuard.UNBORN.calledBy(OTHER, Optional.empty())).isPresent();
-    assertThat(SingleMemberGuard.NONE.calledBy(OTHER, Optional.of(changedAt(1)))).isEmpty();
+    assertThat(SingleMemberGuard.BOOTSTRAPPING.checkCaller(OTHER, Optional.empty())).isPresent();
+    assertThat(SingleMemberGuard.NONE.checkCaller(OTHER, Optional.of(changedAt(1)))).isEmpty();
   }
 
   private static MemberList changedAt(long index) {

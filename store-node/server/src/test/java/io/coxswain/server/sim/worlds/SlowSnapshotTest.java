@@ -50,7 +50,7 @@ class SlowSnapshotTest {
   }
 
   private long applied() {
-    return leader.core().orElseThrow().state().standing().index();
+    return leader.core().orElseThrow().state().appliedMetadata().index();
   }
 
   private boolean holdsTheLog() {

@@ -68,8 +68,9 @@ final class TwoLevelWorld {
     askForRaise();
     cluster.await("every member has the new level and its format", this::isRaised);
     assertThat(cluster.running())
-        .map(member -> member.state().standing().features().incarnation())
-        .containsOnly(cluster.running().getFirst().state().standing().features().incarnation())
+        .map(member -> member.state().appliedMetadata().features().incarnation())
+        .containsOnly(
+            cluster.running().getFirst().state().appliedMetadata().features().incarnation())
         .doesNotContain(0L);
     clients.judge();
     cluster.count(Mark.LEVEL_RAISED_AFTER_UPGRADE);
@@ -143,6 +144,6 @@ final class TwoLevelWorld {
   }
 
   private static FeatureLevel levelOf(MemberCore.Running member) {
-    return member.state().standing().features().level();
+    return member.state().appliedMetadata().features().level();
   }
 }
