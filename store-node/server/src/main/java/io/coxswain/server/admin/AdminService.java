@@ -41,7 +41,7 @@ import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.config.SpaceSettings;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership.Change;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.timing.TimingFloor;
 import io.coxswain.server.version.FeatureLevel;
 import io.grpc.Status;

@@ -7,7 +7,7 @@ import io.coxswain.api.admin.User;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.etcd.AuthRoleGetRequest;
 import io.coxswain.server.auth.AuthReads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.Optional;
 
 /// Converts all users and roles to the admin API's messages, without password hashes.

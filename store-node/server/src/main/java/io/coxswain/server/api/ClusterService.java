@@ -19,7 +19,7 @@ import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.Membership.Result;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.validation.PeerUrls;
 import io.grpc.stub.StreamObserver;
 import java.util.List;

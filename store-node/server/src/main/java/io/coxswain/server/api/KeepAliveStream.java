@@ -9,7 +9,7 @@ import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.api.response.Replies;
 import io.coxswain.server.contract.Faults;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.memory.Holder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;

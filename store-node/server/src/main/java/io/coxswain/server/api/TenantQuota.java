@@ -12,7 +12,7 @@ import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.mvcc.TenantSpace;

@@ -12,7 +12,7 @@ import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.api.metrics.SampledCall;
 import io.coxswain.server.api.response.Replies;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.usage.KeySizes;

@@ -1,7 +1,7 @@
 package io.coxswain.server.apply;
 
 import io.coxswain.server.auth.AccessRules;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 
 /// Rejects commands that the caller has no permission for. The request was also authorized before
 /// it was proposed, but against the proposing member's state, which may have been stale.

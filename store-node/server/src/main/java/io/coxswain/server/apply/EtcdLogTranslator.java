@@ -17,7 +17,7 @@ import io.coxswain.server.auth.AccessRules;
 import io.coxswain.server.auth.AuthStore;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Membership.Member;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.membership.EtcdMembership;
 import io.coxswain.server.wire.PayloadCodec;
 import io.coxswain.server.world.StateStore;

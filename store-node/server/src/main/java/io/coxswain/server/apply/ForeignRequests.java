@@ -4,7 +4,7 @@ import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.validation.RequestChecks;
 import java.util.LinkedHashSet;
 import java.util.List;

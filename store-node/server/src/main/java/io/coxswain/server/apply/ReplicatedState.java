@@ -22,7 +22,7 @@ import io.coxswain.server.auth.AccessRules;
 import io.coxswain.server.auth.AuthStore;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.Proposals.Applied;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.membership.ConfigChangeContext;
 import io.coxswain.server.membership.MemberList;

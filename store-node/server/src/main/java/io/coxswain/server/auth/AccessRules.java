@@ -1,6 +1,6 @@
 package io.coxswain.server.auth;
 
-import static io.coxswain.server.contract.RequestFailed.rejectIf;
+import static io.coxswain.server.fault.RequestFailed.rejectIf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -23,7 +23,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.server.contract.Caller;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.keys.KeyRangeSet;
 import java.util.LinkedHashSet;

@@ -34,13 +34,13 @@ public interface AuthReads {
   /// @param noPassword whether the user was created with `no_password`, to authenticate by certificate
   record Password(String hash, boolean noPassword) {}
 
-  /// @throws io.coxswain.server.contract.RequestFailed if there is no such user
+  /// @throws io.coxswain.server.fault.RequestFailed if there is no such user
   AuthUserGetResponse user(AuthUserGetRequest request);
 
   /// Lists all user names in byte order.
   AuthUserListResponse users();
 
-  /// @throws io.coxswain.server.contract.RequestFailed if there is no such role
+  /// @throws io.coxswain.server.fault.RequestFailed if there is no such role
   AuthRoleGetResponse role(AuthRoleGetRequest request);
 
   /// Lists all role names in byte order.

@@ -1,6 +1,6 @@
 package io.coxswain.server.auth;
 
-import static io.coxswain.server.contract.RequestFailed.rejectIf;
+import static io.coxswain.server.fault.RequestFailed.rejectIf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -38,7 +38,7 @@ import io.coxswain.api.etcd.AuthUserRevokeRoleRequest;
 import io.coxswain.api.etcd.AuthUserRevokeRoleResponse;
 import io.coxswain.api.etcd.AuthenticateResponse;
 import io.coxswain.api.etcd.InternalAuthenticateRequest;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;

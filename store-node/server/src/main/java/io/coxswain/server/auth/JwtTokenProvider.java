@@ -4,7 +4,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.config.TokenSettings;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Proposals;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.HostFiles;
 import io.grpc.Status;

@@ -3,7 +3,7 @@ package io.coxswain.server.auth;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Proposals;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.concurrent.CompletableFuture;
 
 /// Rejects all tokens and logins, for members whose clients authenticate only by certificate.

@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;

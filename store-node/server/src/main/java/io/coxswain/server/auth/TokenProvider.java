@@ -13,7 +13,7 @@ public interface TokenProvider {
 
   /// Returns the caller that a token identifies.
   ///
-  /// @throws io.coxswain.server.contract.RequestFailed if the token is invalid or has expired
+  /// @throws io.coxswain.server.fault.RequestFailed if the token is invalid or has expired
   Caller callerOf(String token, AuthReads auth);
 
   /// Issues a token to a user whose password has been verified.

@@ -8,7 +8,7 @@ import io.coxswain.server.api.response.ChunkedCall;
 import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.api.response.TxnAnswers;
 import io.coxswain.server.contract.Faults;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.memory.FairPool;
 import io.grpc.Context;
 import io.grpc.Status;

@@ -3,7 +3,7 @@ package io.coxswain.server.consensus;
 import io.coxswain.api.error.WireError;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.coxswain.server.consensus;
 import io.coxswain.api.error.WireError;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.contract.Leadership;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lane.Mailbox;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,7 +3,7 @@ package io.coxswain.server.consensus;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.MembershipMoved;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.membership.ReconfigCheck;

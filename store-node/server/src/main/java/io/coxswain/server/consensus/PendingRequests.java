@@ -1,7 +1,7 @@
 package io.coxswain.server.consensus;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.coxswain.server.contract;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.server.fault.RequestFailed;
 
 /// Whether the cluster is the source of truth for its data. In every role except `PRIMARY`, it
 /// rejects writes, linearizable reads and keep-alives, and its leases do not expire.

@@ -2,6 +2,7 @@ package io.coxswain.server.contract;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.text.SafeText;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.mvcc.KvReads.RevisionCompacted;
 import io.coxswain.server.mvcc.KvReads.RevisionInFuture;
 import io.coxswain.server.mvcc.RangeScan.StateReplaced;

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 public interface Hashes {
 
   /// Computes etcd's HashKV in the background, because it reads the whole history up to the
-  /// revision. Fails with [RequestFailed] for a compacted or future revision.
+  /// revision. Fails with [io.coxswain.server.fault.RequestFailed] for a compacted or future revision.
   ///
   /// @param revision the last revision to hash; 0 for the current one
   CompletableFuture<HashAnswer> hashKv(long revision);

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 public interface Leadership {
 
   /// Transfers leadership to `targetId`, and completes when a new leader is known. Fails with
-  /// [RequestFailed] if this member is not the leader, the target is unknown or a learner, or the
+  /// [io.coxswain.server.fault.RequestFailed] if this member is not the leader, the target is unknown or a learner, or the
   /// transfer times out.
   CompletableFuture<Void> transferTo(long targetId);
 }

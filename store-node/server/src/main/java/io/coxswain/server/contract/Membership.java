@@ -86,7 +86,7 @@ public interface Membership {
   Snapshot current();
 
   /// Proposes a change, and returns the new list once this member has applied it. The leader runs
-  /// the safety checks (strict reconfiguration, learner lag, quorum). Fails with [RequestFailed],
+  /// the safety checks (strict reconfiguration, learner lag, quorum). Fails with [io.coxswain.server.fault.RequestFailed],
   /// or with [MembershipMoved] if `expectedIndex` is outdated.
   ///
   /// @param expectedIndex if present, the change is made only at this membership index

@@ -2,6 +2,7 @@ package io.coxswain.server.contract;
 
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.error.WireError;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.concurrent.CompletableFuture;
 
 /// Proposes writes to the Raft log and returns their results.

@@ -6,6 +6,6 @@ import java.util.concurrent.CompletableFuture;
 public interface Reads {
 
   /// Completes when this member's state holds everything that was committed before the call. Fails with
-  /// [RequestFailed] (no leader, leader changed, timeout).
+  /// [io.coxswain.server.fault.RequestFailed] (no leader, leader changed, timeout).
   CompletableFuture<Void> linearizable();
 }

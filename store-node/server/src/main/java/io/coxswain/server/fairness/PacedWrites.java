@@ -1,7 +1,7 @@
 package io.coxswain.server.fairness;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.pacing.Work;

@@ -1,7 +1,7 @@
 package io.coxswain.server.fairness;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

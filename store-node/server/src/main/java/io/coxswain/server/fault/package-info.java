@@ -1,8 +1,9 @@
-/// **Fatal errors of a member, each with an error code and a remedy.**
+/// **Fatal errors of a member, and failures of single requests.**
 ///
-/// There is one exception type, whose message says what happened, why, and what to do, and one list of error codes.
+/// A `StoreFault` is fatal. It has an error code, and its message says what happened, why, and what to do. `docs/errors.md` explains every
+/// code once, and a test checks that.
 ///
-/// `docs/errors.md` explains every code once, and a test checks that. A fault is never a response to a client; clients get `contract.RequestFailed`.
+/// A fatal error is never a response to a client. A request fails with `RequestFailed`, which carries one of etcd's errors.
 ///
 /// Start reading at `StoreFault`.
 @NullMarked

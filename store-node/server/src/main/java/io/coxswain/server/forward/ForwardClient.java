@@ -9,7 +9,7 @@ import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.MembershipMoved;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.peer.MemberNetwork;

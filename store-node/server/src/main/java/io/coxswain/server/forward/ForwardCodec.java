@@ -17,7 +17,7 @@ import io.coxswain.api.peer.NewAddresses;
 import io.coxswain.api.peer.NewMember;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.Membership.Change;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.membership.ReconfigCheck;
 import io.coxswain.server.mvcc.HashAnswer;

@@ -4,7 +4,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

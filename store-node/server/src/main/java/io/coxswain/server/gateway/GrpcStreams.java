@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.contract.Faults;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.gateway.limits.ClientConnection;
 import io.coxswain.server.gateway.limits.GrpcMessages;
 import io.coxswain.server.gateway.limits.InboundBudget;

@@ -1,7 +1,7 @@
 package io.coxswain.server.lease;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Payload;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.wire.PayloadCodec;

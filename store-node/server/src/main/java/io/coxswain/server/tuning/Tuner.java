@@ -18,7 +18,7 @@ import io.coxswain.raft.RoleKind;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.contract.Membership;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.health.FindingLog;
 import io.coxswain.server.lane.Lane;

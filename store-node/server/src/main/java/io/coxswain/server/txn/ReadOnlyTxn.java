@@ -7,7 +7,7 @@ import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.etcd.ResponseOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.mvcc.RangeAnswer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.coxswain.server.validation;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.world.Endpoint;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,6 +1,6 @@
 package io.coxswain.server.validation;
 
-import static io.coxswain.server.contract.RequestFailed.rejectIf;
+import static io.coxswain.server.fault.RequestFailed.rejectIf;
 
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.error.WireError;
@@ -12,7 +12,7 @@ import io.coxswain.api.etcd.RangeRequest.SortOrder;
 import io.coxswain.api.etcd.RangeRequest.SortTarget;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.grpc.Status;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.RequestOp.RequestCase;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.keys.KeyRangeSet;
 import java.util.HashSet;

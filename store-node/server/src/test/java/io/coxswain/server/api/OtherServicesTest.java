@@ -37,7 +37,7 @@ import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
 import io.coxswain.api.header.FreshHash;
 import io.coxswain.server.contract.Membership.Change;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.version.FeatureLevel;
 import io.grpc.Status;

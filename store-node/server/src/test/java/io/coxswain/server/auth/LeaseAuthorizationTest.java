@@ -11,7 +11,7 @@ import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.api.etcd.LeaseTimeToLiveRequest;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.server.contract.Caller;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.keys.KeyRange;
 import java.util.List;
 import java.util.NavigableSet;

@@ -7,7 +7,7 @@ import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.ProposalResult;
 import io.coxswain.raft.Timing;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.coxswain.server.lease;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.LeaseCheckpoint;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lane.Crank;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.pacing.FakePacing;

@@ -13,7 +13,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.mvcc.MvccStore;
 import io.coxswain.server.mvcc.RangeAnswer;

@@ -3,7 +3,7 @@ package io.coxswain.server.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.sim.Mutations;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.Seeds;

@@ -11,7 +11,7 @@ import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.mvcc.ReadCost;
 import java.util.Optional;

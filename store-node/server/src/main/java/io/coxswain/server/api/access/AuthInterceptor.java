@@ -5,7 +5,7 @@ import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.auth.AccessRules;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;

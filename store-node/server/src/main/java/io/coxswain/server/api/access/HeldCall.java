@@ -2,7 +2,7 @@ package io.coxswain.server.api.access;
 
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.contract.Faults;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

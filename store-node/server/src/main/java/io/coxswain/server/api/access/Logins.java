@@ -13,7 +13,7 @@ import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.grpc.Status;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;

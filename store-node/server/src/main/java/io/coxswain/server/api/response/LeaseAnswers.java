@@ -6,7 +6,7 @@ import io.coxswain.api.etcd.LeaseStatus;
 import io.coxswain.api.etcd.LeaseTimeToLiveRequest;
 import io.coxswain.api.etcd.LeaseTimeToLiveResponse;
 import io.coxswain.server.api.backend.CallerLoop;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import java.util.List;

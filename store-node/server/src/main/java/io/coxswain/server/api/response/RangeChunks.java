@@ -7,7 +7,7 @@ import io.coxswain.api.etcd.RangeStreamResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.contract.Faults;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.txn.RangeTranslation;

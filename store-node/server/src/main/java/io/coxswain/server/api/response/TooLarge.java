@@ -1,7 +1,7 @@
 package io.coxswain.server.api.response;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 
 /// The errors for responses that can never fit, each with advice for the client. A plain range is
 /// limited only by the maximum size of a gRPC message.

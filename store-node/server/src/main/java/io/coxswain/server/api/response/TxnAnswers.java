@@ -30,7 +30,7 @@ public final class TxnAnswers {
 
   /// Executes a read-only transaction once there is memory for its response.
   ///
-  /// @throws io.coxswain.server.contract.RequestFailed if the response can never fit
+  /// @throws io.coxswain.server.fault.RequestFailed if the response can never fit
   public CompletableFuture<TxnResponse> read(TxnRequest request, ChunkedCall<?, ?> call) {
     long bytes = responseBytes(request, 0);
     if (!needsPermit(bytes)) {
@@ -52,7 +52,7 @@ public final class TxnAnswers {
   /// Estimates the size of what a valid transaction reads.
   ///
   /// @param spentNanos the part of its time limit that authorization takes
-  /// @throws io.coxswain.server.contract.RequestFailed if the response can never fit
+  /// @throws io.coxswain.server.fault.RequestFailed if the response can never fit
   public long responseBytes(TxnRequest request, long spentNanos) {
     return estimate(() -> cost.responseBytes(request, spentNanos));
   }

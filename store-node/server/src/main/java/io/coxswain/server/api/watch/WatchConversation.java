@@ -12,7 +12,7 @@ import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.redirect.Redirects;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.watch.WatchOutlet.Notice;

@@ -30,7 +30,7 @@ import io.coxswain.api.header.ReadProbe;
 import io.coxswain.server.api.ApiUnderTest;
 import io.coxswain.server.api.Caught;
 import io.coxswain.server.contract.ClusterRole;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;

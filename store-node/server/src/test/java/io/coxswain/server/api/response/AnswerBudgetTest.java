@@ -3,7 +3,7 @@ package io.coxswain.server.api.response;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;

@@ -6,7 +6,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.server.contract.Reads;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.gateway.GatewayUnderTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -19,7 +19,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.validation.ApiLimits;
 import io.coxswain.server.validation.RequestChecks;

@@ -2,7 +2,7 @@ package io.coxswain.server.sim.model;
 
 import static io.coxswain.api.auth.Permission.Type.READ;
 import static io.coxswain.api.auth.Permission.Type.WRITE;
-import static io.coxswain.server.contract.RequestFailed.rejectIf;
+import static io.coxswain.server.fault.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.AuthModel.ROOT;
 import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 import static io.coxswain.server.sim.model.KeyHistory.isWithin;

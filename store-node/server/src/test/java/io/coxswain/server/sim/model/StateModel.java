@@ -19,7 +19,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.server.contract.Caller;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.version.FeatureLevel;
 import java.util.Map;
 import java.util.Optional;

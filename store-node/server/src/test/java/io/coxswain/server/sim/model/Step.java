@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.contract.RequestFailed.rejectIf;
+import static io.coxswain.server.fault.RequestFailed.rejectIf;
 
 import com.google.protobuf.Message;
 import io.coxswain.api.error.WireError;
@@ -22,7 +22,7 @@ import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.raftpb.TenantChange;
 import io.coxswain.server.contract.Caller;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.RequestFailed;
 import io.coxswain.server.version.FeatureLevel;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

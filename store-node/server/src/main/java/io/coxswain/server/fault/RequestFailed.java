@@ -1,4 +1,4 @@
-package io.coxswain.server.contract;
+package io.coxswain.server.fault;
 
 import io.coxswain.api.error.WireError;
 import io.grpc.Status;
