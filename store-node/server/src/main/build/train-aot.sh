@@ -33,7 +33,7 @@ incomplete() { # STEP LOG
 grep -q 'JIT warm-up finished' "$run/out" || incomplete "the warm-up" "$run/out" >&2
 port=$(sed -n 's/.*listening for clients.*"address":"[^"]*:\([0-9]*\)".*/\1/p' "$run/out" | head -n 1)
 "$(readlink "/proc/$pid/exe")" -cp "$lib/*" -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
-  io.coxswain.server.training.TrainingLoad 127.0.0.1 "$port" >"$run/load" 2>&1 || incomplete TrainingLoad "$run/load" >&2
+  io.coxswain.server.node.training.TrainingLoad 127.0.0.1 "$port" >"$run/load" 2>&1 || incomplete TrainingLoad "$run/load" >&2
 kill -TERM "$pid"
 wait "$pid" || true
 if [ -s "$lib/coxswain-store.aot" ]; then

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTask;
 import io.coxswain.raft.Entry;
-import io.coxswain.server.wal.PoisonEntry;
+import io.coxswain.server.storage.wal.PoisonEntry;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.harness.Release;
 import io.coxswain.history.RegisterHistory;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.base.version.FeatureLevel;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ enum World {
   SUCCESSION("io.coxswain.raft.SuccessionTest$Door"),
 
   /// A WAL batch that begins a term, cut off at every byte.
-  WAL("io.coxswain.server.wal.TornTailTest$Door"),
+  WAL("io.coxswain.server.storage.wal.TornTailTest$Door"),
 
   /// Whole members of which one, or one link, fails in part.
   HEALTH("io.coxswain.server.sim.worlds.PartialFailureTest$Door"),
@@ -28,7 +28,7 @@ enum World {
   /// Histories, right ones and wrong ones, before the judges of the trials.
   HISTORY("io.coxswain.history.JudgedHistories"),
   /// Interrupted snapshot transfers between two disks.
-  TRANSFER("io.coxswain.server.peer.ResumedTransfersTest$Door"),
+  TRANSFER("io.coxswain.server.cluster.peer.ResumedTransfersTest$Door"),
   /// Scheduled and gap snapshots under the backup agent's retention.
   RETENTION("io.coxswain.tools.archive.RetentionHistories"),
   /// Two histories of one cluster ID in one storage, with objects that are swapped or edited.

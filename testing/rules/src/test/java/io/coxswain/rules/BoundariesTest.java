@@ -90,7 +90,7 @@ class BoundariesTest {
     check(
         noClasses()
             .that()
-            .resideOutsideOfPackage("io.coxswain.server.grpc")
+            .resideOutsideOfPackage("io.coxswain.server.base.grpc")
             .should()
             .dependOnClassesThat(areInternalToGrpc())
             .because("any release of gRPC may change them"));
@@ -207,16 +207,18 @@ class BoundariesTest {
   private static DescribedPredicate<JavaClass> areNoDoors() {
     Set<String> rooms =
         Set.of(
-            "io.coxswain.server.platform", "io.coxswain.server.rocks", "io.coxswain.server.warmup");
+            "io.coxswain.server.base.platform",
+            "io.coxswain.server.storage.rocks",
+            "io.coxswain.server.node.warmup");
     Set<String> classes =
         Set.of(
-            "io.coxswain.server.lane.LaneThread", // the thread of a lane
-            "io.coxswain.server.tls.CertificateVerifier", // a signature of the JDK names sockets
-            "io.coxswain.server.metrics.ProcessFigures", // what the kernel says of this process
+            "io.coxswain.server.base.lane.LaneThread", // the thread of a lane
+            "io.coxswain.server.base.tls.CertificateVerifier", // a JDK signature names sockets
+            "io.coxswain.server.base.metrics.ProcessFigures", // reads process statistics
             "io.coxswain.server.node.CoxswainStore", // main()
             "io.coxswain.server.node.StoreNode", // waits for the first election
-            "io.coxswain.server.discovery.Discovery", // waits before the member bootstraps
-            "io.coxswain.server.bootstrap.RemotePeers"); // waits before the member takes part
+            "io.coxswain.server.cluster.discovery.Discovery", // waits before the member bootstraps
+            "io.coxswain.server.cluster.bootstrap.RemotePeers"); // waits before joining
     return DescribedPredicate.describe(
         "are no doors to the world",
         found -> {

@@ -18,7 +18,7 @@ class DeadlinesRuleTest {
 
   private static final Pattern CHECKED =
       Pattern.compile(
-          "/raft/src/main/|/server/(bootstrap|concurrency|consensus|forward|gateway/health|lease|membership|monitor|node|peer|state)/"
+          "/raft/src/main/|/server/node/[A-Z]|/server/\\w+/(bootstrap|concurrency|consensus|forward|gateway/health|lease|membership|monitor|peer|state)/"
               + "|/operator/(storeclient/(?!MemberDeadlines)|observe/MemberPoll|controller/(StepRunner|LeaderWatcher)|resource/StoreContainer)");
 
   private static final Pattern CONSTANT = Pattern.compile("static final \\w+ ([A-Z_]+) = (.*)");

@@ -40,7 +40,8 @@ class LogsTest {
   @Test
   void everyKeyOfMembersIsExplained() {
     List<String> rateLimited =
-        found("(?:Map\\.of|facts\\.put)\\(\"([^\"]+)\"", text(sources(".*/server/peer/.*")));
+        found(
+            "(?:Map\\.of|facts\\.put)\\(\"([^\"]+)\"", text(sources(".*/server/cluster/peer/.*")));
     for (List<String> keys : List.of(found(KEY, text(MEMBERS)), rateLimited)) {
       assertThat(keys).isNotEmpty().isSubsetOf(found("`([\\w-]+)`", explained));
     }

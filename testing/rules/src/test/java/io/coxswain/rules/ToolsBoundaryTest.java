@@ -6,8 +6,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import io.coxswain.server.backup.Replica;
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.cluster.backup.Replica;
 import io.coxswain.server.node.ToolSupport;
 import org.junit.jupiter.api.Test;
 

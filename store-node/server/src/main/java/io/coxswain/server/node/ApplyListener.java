@@ -1,11 +1,11 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.apply.AppliedMetadata;
-import io.coxswain.server.lane.Mailbox;
-import io.coxswain.server.membership.MemberList;
-import io.coxswain.server.monitor.LeadershipNotifier;
-import io.coxswain.server.state.Applier;
-import io.coxswain.server.state.StateFlusher;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.cluster.monitor.LeadershipNotifier;
+import io.coxswain.server.cluster.state.Applier;
+import io.coxswain.server.cluster.state.StateFlusher;
+import io.coxswain.server.statemachine.apply.AppliedMetadata;
+import io.coxswain.server.statemachine.membership.MemberList;
 
 /// Reacts to applied entries: requests state flushes, informs the leadership notifier, updates peer
 /// addresses and detects this member's removal. Runs on the apply lane.

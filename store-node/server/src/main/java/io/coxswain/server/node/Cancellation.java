@@ -1,8 +1,8 @@
 package io.coxswain.server.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.coxswain.server.fault.FaultCode;
-import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
 import java.util.concurrent.CountDownLatch;
 
 /// Lets a restore clean up after SIGTERM or SIGINT: the process exits only once this is closed.

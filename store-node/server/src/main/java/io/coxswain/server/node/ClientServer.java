@@ -1,18 +1,18 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.api.ClientApi;
-import io.coxswain.server.api.backend.ApiBackend;
-import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.gateway.ClientGateway;
-import io.coxswain.server.gateway.ClientPort;
-import io.coxswain.server.gateway.HttpPort;
-import io.coxswain.server.gateway.NettyLoops;
-import io.coxswain.server.gateway.PortLimits;
-import io.coxswain.server.metrics.Metrics;
-import io.coxswain.server.tls.TlsContexts;
-import io.coxswain.server.validation.ApiLimits;
-import io.coxswain.server.world.Clock;
-import io.coxswain.server.world.Randomness;
+import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.tls.TlsContexts;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.Randomness;
+import io.coxswain.server.frontend.api.ClientApi;
+import io.coxswain.server.frontend.api.backend.ApiBackend;
+import io.coxswain.server.frontend.gateway.ClientGateway;
+import io.coxswain.server.frontend.gateway.ClientPort;
+import io.coxswain.server.frontend.gateway.HttpPort;
+import io.coxswain.server.frontend.gateway.NettyLoops;
+import io.coxswain.server.frontend.gateway.PortLimits;
+import io.coxswain.server.statemachine.validation.ApiLimits;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.URI;
@@ -70,7 +70,7 @@ final class ClientServer {
   ///
   /// @param tls the TLS contexts for https URLs; empty if there are no such URLs
   /// @param ownProcessOnly whether the client URLs reject other processes
-  /// @throws io.coxswain.server.fault.StoreFault if an address cannot be bound
+  /// @throws io.coxswain.server.base.fault.StoreFault if an address cannot be bound
   void open(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
     boolean separateHttpPort = !urls.listenClientHttp().isEmpty();
     Listening.Opening<ClientPort> opening = separateHttpPort ? gateway::openGrpc : gateway::open;

@@ -1,12 +1,12 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.consensus.LeadershipRequests;
-import io.coxswain.server.lane.Lanes;
-import io.coxswain.server.lane.ThreadLanes;
-import io.coxswain.server.monitor.DamageMonitor;
-import io.coxswain.server.state.DamageMarker;
-import io.coxswain.server.state.StateFaults;
-import io.coxswain.server.world.StateStore;
+import io.coxswain.server.base.lane.Lanes;
+import io.coxswain.server.base.lane.ThreadLanes;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.cluster.consensus.LeadershipRequests;
+import io.coxswain.server.cluster.monitor.DamageMonitor;
+import io.coxswain.server.cluster.state.DamageMarker;
+import io.coxswain.server.cluster.state.StateFaults;
 import java.util.Optional;
 
 /// Wires up the detection and recording of a damaged state store (decision 086).

@@ -1,12 +1,12 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.bootstrap.Layouts;
-import io.coxswain.server.bootstrap.WalDirectory;
-import io.coxswain.server.disk.DataLayout;
-import io.coxswain.server.platform.DataDirectoryLock;
-import io.coxswain.server.platform.FileDisk;
-import io.coxswain.server.platform.SystemRandomness;
-import io.coxswain.server.world.Disk;
+import io.coxswain.server.base.disk.DataLayout;
+import io.coxswain.server.base.platform.DataDirectoryLock;
+import io.coxswain.server.base.platform.FileDisk;
+import io.coxswain.server.base.platform.SystemRandomness;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.cluster.bootstrap.Layouts;
+import io.coxswain.server.cluster.bootstrap.WalDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

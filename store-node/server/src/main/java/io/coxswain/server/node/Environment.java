@@ -1,10 +1,10 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.disk.ReservedDisk;
-import io.coxswain.server.memory.Ledger;
-import io.coxswain.server.world.Clock;
-import io.coxswain.server.world.Randomness;
-import io.coxswain.server.world.StateStore;
+import io.coxswain.server.base.disk.ReservedDisk;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.Randomness;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.limits.memory.Ledger;
 
 /// The system resources of one member, either real or simulated.
 ///

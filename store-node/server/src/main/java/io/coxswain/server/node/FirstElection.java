@@ -1,6 +1,6 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.consensus.ConsensusView;
+import io.coxswain.server.cluster.consensus.ConsensusView;
 import java.util.Map;
 
 /// Spares a new cluster the wait for an election timeout: the member with the lowest ID starts a pre-vote once it is connected to all others.

@@ -36,7 +36,7 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
     return line.append("}\n").toString();
   }
 
-  /// Shortens `io.coxswain.server.peer.Dialer` to `peer`. The package is specific enough, and more
+  /// Shortens `io.coxswain.server.cluster.peer.Dialer` to `peer`. The package is specific enough, and more
   /// stable than the class name.
   private static String packageName(String loggerName) {
     int classAt = loggerName.lastIndexOf('.');

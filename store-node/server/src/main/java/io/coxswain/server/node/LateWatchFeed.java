@@ -1,7 +1,7 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.watch.AppliedRevision;
-import io.coxswain.server.watch.WatchFeed;
+import io.coxswain.server.statemachine.watch.AppliedRevision;
+import io.coxswain.server.statemachine.watch.WatchFeed;
 import java.util.List;
 
 /// Forwards applied revisions to the watch lane. The indirection is needed because that lane

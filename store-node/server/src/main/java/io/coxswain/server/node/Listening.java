@@ -3,12 +3,12 @@ package io.coxswain.server.node;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.coxswain.server.fault.FaultCode;
-import io.coxswain.server.fault.StoreFault;
-import io.coxswain.server.platform.Sockets;
-import io.coxswain.server.tls.PortSecurity;
-import io.coxswain.server.tls.TlsContexts;
-import io.coxswain.server.world.Endpoint;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.platform.Sockets;
+import io.coxswain.server.base.tls.PortSecurity;
+import io.coxswain.server.base.tls.TlsContexts;
+import io.coxswain.server.base.world.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

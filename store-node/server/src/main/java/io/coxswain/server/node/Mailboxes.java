@@ -1,18 +1,18 @@
 package io.coxswain.server.node;
 
 import io.coxswain.raft.RaftStatus;
-import io.coxswain.server.consensus.ConsensusEvent;
-import io.coxswain.server.lane.Lanes;
-import io.coxswain.server.lease.Lessor;
-import io.coxswain.server.monitor.AutoCompactor;
-import io.coxswain.server.monitor.ClusterMonitor;
-import io.coxswain.server.monitor.CorruptionChecker;
-import io.coxswain.server.monitor.DiskSpaceMonitor;
-import io.coxswain.server.state.ApplierEvent;
-import io.coxswain.server.state.StateFlusher;
-import io.coxswain.server.tuning.Tuner;
-import io.coxswain.server.wal.LogCommand;
-import io.coxswain.server.watch.WatchLane;
+import io.coxswain.server.base.lane.Lanes;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import io.coxswain.server.cluster.monitor.AutoCompactor;
+import io.coxswain.server.cluster.monitor.ClusterMonitor;
+import io.coxswain.server.cluster.monitor.CorruptionChecker;
+import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
+import io.coxswain.server.cluster.state.ApplierEvent;
+import io.coxswain.server.cluster.state.StateFlusher;
+import io.coxswain.server.cluster.tuning.Tuner;
+import io.coxswain.server.statemachine.lease.Lessor;
+import io.coxswain.server.statemachine.watch.WatchLane;
+import io.coxswain.server.storage.wal.LogCommand;
 
 /// The mailboxes of all lanes of a member. They are created before the lanes, because the lanes
 /// send to each other in cycles.

@@ -2,11 +2,11 @@ package io.coxswain.server.node;
 
 import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
-import io.coxswain.server.forward.PeerCalls;
-import io.coxswain.server.membership.MemberList;
-import io.coxswain.server.peer.HealthLinks;
-import io.coxswain.server.peer.LinkFigures;
-import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.cluster.forward.PeerCalls;
+import io.coxswain.server.cluster.peer.HealthLinks;
+import io.coxswain.server.cluster.peer.LinkFigures;
+import io.coxswain.server.cluster.timing.Deadlines;
+import io.coxswain.server.statemachine.membership.MemberList;
 import java.util.Map;
 import java.util.Set;
 

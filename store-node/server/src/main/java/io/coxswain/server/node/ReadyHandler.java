@@ -5,19 +5,19 @@ import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.SnapshotMeta;
-import io.coxswain.server.bootstrap.RevertMarker;
-import io.coxswain.server.consensus.ConsensusLoop;
-import io.coxswain.server.consensus.ConsensusView;
-import io.coxswain.server.contract.LeaderFeed;
-import io.coxswain.server.lane.LaneStuck;
-import io.coxswain.server.lane.Mailbox;
-import io.coxswain.server.memory.Ledger;
-import io.coxswain.server.memory.Share;
-import io.coxswain.server.monitor.LeadershipNotifier;
-import io.coxswain.server.state.ApplierDoor;
-import io.coxswain.server.state.ApplierEvent;
-import io.coxswain.server.timing.Meters;
-import io.coxswain.server.wal.LogCommand;
+import io.coxswain.server.base.lane.LaneStuck;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.cluster.bootstrap.RevertMarker;
+import io.coxswain.server.cluster.consensus.ConsensusLoop;
+import io.coxswain.server.cluster.consensus.ConsensusView;
+import io.coxswain.server.cluster.monitor.LeadershipNotifier;
+import io.coxswain.server.cluster.state.ApplierDoor;
+import io.coxswain.server.cluster.state.ApplierEvent;
+import io.coxswain.server.cluster.timing.Meters;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.statemachine.contract.LeaderFeed;
+import io.coxswain.server.storage.wal.LogCommand;
 
 /// Dispatches the output of the Raft core to the lanes that execute it.
 ///

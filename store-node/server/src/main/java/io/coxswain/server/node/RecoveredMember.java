@@ -4,26 +4,26 @@ import io.coxswain.raft.RaftConfig;
 import io.coxswain.raft.RaftNode;
 import io.coxswain.raft.Recovered;
 import io.coxswain.raft.Timing;
-import io.coxswain.server.apply.AppliedMetadata;
-import io.coxswain.server.apply.Callers;
-import io.coxswain.server.apply.ReplicatedState;
-import io.coxswain.server.bootstrap.StartupChecks;
-import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.config.SpaceSettings;
-import io.coxswain.server.consensus.BootCounter;
-import io.coxswain.server.consensus.PendingCalls;
-import io.coxswain.server.consensus.RequestIds;
-import io.coxswain.server.lease.LeaseStore;
-import io.coxswain.server.lease.Lessor;
-import io.coxswain.server.monitor.SpaceLimits;
-import io.coxswain.server.state.AppliedState;
-import io.coxswain.server.state.LargeEntryMarker;
-import io.coxswain.server.state.StateDirectory;
-import io.coxswain.server.tenant.TenantMeters;
-import io.coxswain.server.wal.LogSnapshot;
-import io.coxswain.server.wal.RecoveredLog;
-import io.coxswain.server.wal.WriteAheadLog;
-import io.coxswain.server.watch.WatchFeed;
+import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.config.SpaceSettings;
+import io.coxswain.server.cluster.bootstrap.StartupChecks;
+import io.coxswain.server.cluster.consensus.BootCounter;
+import io.coxswain.server.cluster.consensus.PendingCalls;
+import io.coxswain.server.cluster.consensus.RequestIds;
+import io.coxswain.server.cluster.monitor.SpaceLimits;
+import io.coxswain.server.cluster.state.AppliedState;
+import io.coxswain.server.cluster.state.LargeEntryMarker;
+import io.coxswain.server.cluster.state.StateDirectory;
+import io.coxswain.server.limits.tenant.TenantMeters;
+import io.coxswain.server.statemachine.apply.AppliedMetadata;
+import io.coxswain.server.statemachine.apply.Callers;
+import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.lease.LeaseStore;
+import io.coxswain.server.statemachine.lease.Lessor;
+import io.coxswain.server.statemachine.watch.WatchFeed;
+import io.coxswain.server.storage.wal.LogSnapshot;
+import io.coxswain.server.storage.wal.RecoveredLog;
+import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
 
 /// A member's state as recovered from disk, before any lane runs.
@@ -45,7 +45,7 @@ record RecoveredMember(
   ///
   /// @param wal the opened WAL; it is not retained, because it may hold megabytes of entries
   /// @param watchers notified of applied revisions
-  /// @throws io.coxswain.server.fault.StoreFault if this member must not rejoin the cluster
+  /// @throws io.coxswain.server.base.fault.StoreFault if this member must not rejoin the cluster
   static RecoveredMember recover(
       Environment environment,
       Mailboxes lanes,

@@ -3,12 +3,12 @@ package io.coxswain.server.node;
 import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.telemetry.SpaceAlarm;
-import io.coxswain.server.admin.SpaceControl;
-import io.coxswain.server.config.SpaceSettings;
-import io.coxswain.server.memory.Ledger;
-import io.coxswain.server.memory.Share;
-import io.coxswain.server.monitor.DiskSpaceMonitor;
-import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.base.config.SpaceSettings;
+import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
+import io.coxswain.server.cluster.state.AppliedState;
+import io.coxswain.server.frontend.admin.SpaceControl;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

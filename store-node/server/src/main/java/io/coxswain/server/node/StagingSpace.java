@@ -1,9 +1,9 @@
 package io.coxswain.server.node;
 
-import io.coxswain.server.fault.FaultCode;
-import io.coxswain.server.fault.StoreFault;
-import io.coxswain.server.monitor.DiskSpaceMonitor;
-import io.coxswain.server.world.Disk;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

@@ -1,16 +1,16 @@
 package io.coxswain.server.fuzz;
 
-import io.coxswain.server.apply.ImportTarget;
-import io.coxswain.server.backup.SnapshotTarget;
-import io.coxswain.server.config.ConfigTarget;
-import io.coxswain.server.gateway.JsonTarget;
-import io.coxswain.server.gateway.PortTarget;
-import io.coxswain.server.peer.MessageTarget;
-import io.coxswain.server.peer.PeerPortTarget;
+import io.coxswain.server.base.config.ConfigTarget;
+import io.coxswain.server.cluster.backup.SnapshotTarget;
+import io.coxswain.server.cluster.peer.MessageTarget;
+import io.coxswain.server.cluster.peer.PeerPortTarget;
+import io.coxswain.server.frontend.gateway.JsonTarget;
+import io.coxswain.server.frontend.gateway.PortTarget;
 import io.coxswain.server.process.CallTarget;
 import io.coxswain.server.sim.FuzzTarget;
-import io.coxswain.server.wal.LogFileTarget;
-import io.coxswain.server.wal.LogRecordsTarget;
+import io.coxswain.server.statemachine.apply.ImportTarget;
+import io.coxswain.server.storage.wal.LogFileTarget;
+import io.coxswain.server.storage.wal.LogRecordsTarget;
 import java.nio.file.Path;
 
 /// Every target, by the name that `testing/bin/fuzz --only` takes.

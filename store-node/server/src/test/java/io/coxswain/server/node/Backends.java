@@ -2,11 +2,11 @@ package io.coxswain.server.node;
 
 import io.coxswain.api.etcd.HashResponse;
 import io.coxswain.api.etcd.SnapshotResponse;
-import io.coxswain.server.api.backend.ApiBackend;
-import io.coxswain.server.auth.Authentication;
-import io.coxswain.server.contract.Exports;
-import io.coxswain.server.memory.Ledger;
-import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.frontend.api.backend.ApiBackend;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.statemachine.auth.Authentication;
+import io.coxswain.server.statemachine.contract.Exports;
 
 /// Connects parts of the client API to a simulated member in the way that [StoreNode] does.
 public final class Backends {

@@ -3,7 +3,7 @@ package io.coxswain.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.raft.RoleKind;
-import io.coxswain.server.consensus.ConsensusView;
+import io.coxswain.server.cluster.consensus.ConsensusView;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.coxswain.server.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.base.fault.StoreFault;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import io.coxswain.server.config.LogRotation;
-import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.base.config.LogRotation;
+import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.sim.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.coxswain.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.fault.StoreFault;
-import io.coxswain.server.platform.FileDisk;
-import io.coxswain.server.world.Disk;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.platform.FileDisk;
+import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;

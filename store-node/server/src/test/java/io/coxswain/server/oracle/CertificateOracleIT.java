@@ -1,7 +1,7 @@
 package io.coxswain.server.oracle;
 
-import static io.coxswain.server.tls.TestCertificate.authority;
-import static io.coxswain.server.tls.TestCertificate.leaf;
+import static io.coxswain.server.base.tls.TestCertificate.authority;
+import static io.coxswain.server.base.tls.TestCertificate.leaf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableMap;
@@ -9,7 +9,7 @@ import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.RealEtcd;
 import io.coxswain.harness.StoreProcess;
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

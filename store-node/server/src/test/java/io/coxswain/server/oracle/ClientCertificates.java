@@ -1,12 +1,12 @@
 package io.coxswain.server.oracle;
 
-import static io.coxswain.server.tls.TestCertificate.authority;
-import static io.coxswain.server.tls.TestCertificate.leaf;
+import static io.coxswain.server.base.tls.TestCertificate.authority;
+import static io.coxswain.server.base.tls.TestCertificate.leaf;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.anyExtendedKeyUsage;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.coxswain.server.oracle;
 
-import static io.coxswain.server.tls.TestCertificate.leaf;
+import static io.coxswain.server.base.tls.TestCertificate.leaf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
@@ -8,7 +8,7 @@ import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.RealEtcd;
 import io.coxswain.harness.StoreProcess;
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

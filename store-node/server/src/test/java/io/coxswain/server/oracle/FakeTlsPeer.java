@@ -1,6 +1,6 @@
 package io.coxswain.server.oracle;
 
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

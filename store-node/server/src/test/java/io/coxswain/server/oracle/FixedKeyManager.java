@@ -1,6 +1,6 @@
 package io.coxswain.server.oracle;
 
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

@@ -9,7 +9,7 @@ import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.harness.RealEtcd;
-import io.coxswain.server.gateway.json.JsonPaths;
+import io.coxswain.server.frontend.gateway.json.JsonPaths;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;

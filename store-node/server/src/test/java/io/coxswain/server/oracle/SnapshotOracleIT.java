@@ -3,7 +3,7 @@ package io.coxswain.server.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.RealEtcd;
-import io.coxswain.server.config.RestoreConfig;
+import io.coxswain.server.base.config.RestoreConfig;
 import io.coxswain.server.node.RestoreCommand;
 import io.coxswain.server.process.SavedSnapshot;
 import java.io.IOException;

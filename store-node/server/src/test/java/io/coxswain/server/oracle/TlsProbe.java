@@ -3,7 +3,7 @@ package io.coxswain.server.oracle;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.coxswain.certificates.Pem;
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;

@@ -2,7 +2,7 @@ package io.coxswain.server.process;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.base.fault.StoreFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

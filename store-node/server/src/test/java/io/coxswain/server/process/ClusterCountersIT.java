@@ -1,12 +1,12 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.Metric.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.metrics.Metric;
-import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

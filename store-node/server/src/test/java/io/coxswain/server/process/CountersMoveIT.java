@@ -1,6 +1,6 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.Metric.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,8 +28,8 @@ import io.coxswain.api.etcd.WatchProgressRequest;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.metrics.Metric;
-import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricText;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;

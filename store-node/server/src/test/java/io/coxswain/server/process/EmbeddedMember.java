@@ -1,7 +1,7 @@
 package io.coxswain.server.process;
 
 import io.coxswain.harness.MemberUrls;
-import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.node.StoreNode;
 import java.io.IOException;
 import java.nio.file.Path;

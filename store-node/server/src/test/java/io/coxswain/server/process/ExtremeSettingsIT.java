@@ -3,7 +3,7 @@ package io.coxswain.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.base.metrics.MetricText;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.StoreProcess;
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

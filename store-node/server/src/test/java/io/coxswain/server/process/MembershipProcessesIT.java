@@ -11,7 +11,7 @@ import io.coxswain.api.etcd.MemberRemoveRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.gateway.WatchingClient;
+import io.coxswain.server.frontend.gateway.WatchingClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.coxswain.server.process;
 
 import io.coxswain.harness.MemberProcess;
-import io.coxswain.server.memory.Share;
-import io.coxswain.server.metrics.Metric;
-import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricText;
+import io.coxswain.server.limits.memory.Share;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

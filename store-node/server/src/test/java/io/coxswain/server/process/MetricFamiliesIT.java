@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.metrics.AbsentMetrics;
-import io.coxswain.server.metrics.EtcdFamilies;
-import io.coxswain.server.metrics.MetricFamily;
-import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.base.metrics.AbsentMetrics;
+import io.coxswain.server.base.metrics.EtcdFamilies;
+import io.coxswain.server.base.metrics.MetricFamily;
+import io.coxswain.server.base.metrics.MetricText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -43,7 +43,7 @@ final class OlderVersion {
           }
         };
     try (FileSystem classes = FileSystems.newFileSystem(jar)) {
-      Path decoder = classes.getPath("io/coxswain/server/apply/Request.class");
+      Path decoder = classes.getPath("io/coxswain/server/statemachine/apply/Request.class");
       ClassFile format = ClassFile.of();
       Files.write(
           decoder,

@@ -1,6 +1,6 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.Metric.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -25,8 +25,8 @@ import io.coxswain.api.raftpb.SnapshotMetadata;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.SingleMember;
 import io.coxswain.raft.MemberId;
-import io.coxswain.server.metrics.MetricText;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.base.metrics.MetricText;
+import io.coxswain.server.base.version.FeatureLevel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;

@@ -3,7 +3,7 @@ package io.coxswain.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.gateway.Recorded;
+import io.coxswain.server.frontend.gateway.Recorded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -14,7 +14,7 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.grpc.RawHeader;
+import io.coxswain.server.base.grpc.RawHeader;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.nio.file.Path;

@@ -36,7 +36,7 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestAuthority;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;

@@ -8,7 +8,7 @@ import io.coxswain.api.etcd.MemberListRequest;
 import io.coxswain.api.etcd.MemberRemoveRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.base.fault.FaultCode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package io.coxswain.server.process;
 import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.MemberProcess;
-import io.coxswain.server.tls.TestCertificate;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;

@@ -20,7 +20,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.memory.Share;
+import io.coxswain.server.limits.memory.Share;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;

@@ -1,9 +1,9 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.apply.StateWorld.bytes;
-import static io.coxswain.server.apply.StateWorld.putOf;
-import static io.coxswain.server.tenant.TenantFixtures.limits;
-import static io.coxswain.server.tenant.TenantFixtures.tenant;
+import static io.coxswain.server.limits.tenant.TenantFixtures.limits;
+import static io.coxswain.server.limits.tenant.TenantFixtures.tenant;
+import static io.coxswain.server.statemachine.apply.StateWorld.bytes;
+import static io.coxswain.server.statemachine.apply.StateWorld.putOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,8 +31,8 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.metrics.LimitMetric;
-import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.base.metrics.LimitMetric;
+import io.coxswain.server.base.metrics.MetricText;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;

@@ -11,7 +11,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.certificates.Pem;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestAuthority;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;

@@ -7,7 +7,7 @@ import io.coxswain.api.etcd.MemberListRequest;
 import io.coxswain.api.etcd.MemberUpdateRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestAuthority;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.StateStore.Family;
+import io.coxswain.server.base.world.StateStore.Family;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

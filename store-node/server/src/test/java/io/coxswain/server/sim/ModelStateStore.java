@@ -1,7 +1,7 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.Disk;
-import io.coxswain.server.world.StateStore;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.base.world.StateStore;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

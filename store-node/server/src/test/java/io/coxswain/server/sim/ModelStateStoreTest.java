@@ -1,8 +1,8 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.StateStore;
-import io.coxswain.server.world.StateStore.Opener;
-import io.coxswain.server.world.StateStoreContract;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Opener;
+import io.coxswain.server.base.world.StateStoreContract;
 import java.io.IOException;
 import java.util.List;
 

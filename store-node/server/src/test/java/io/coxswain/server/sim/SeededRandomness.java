@@ -1,6 +1,6 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.Randomness;
+import io.coxswain.server.base.world.Randomness;
 import java.util.List;
 import java.util.SplittableRandom;
 

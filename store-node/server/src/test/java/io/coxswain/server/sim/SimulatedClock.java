@@ -1,6 +1,6 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.Clock;
+import io.coxswain.server.base.world.Clock;
 
 /// The clocks of one process. The monotonic one begins anywhere and runs a little fast or slow; wall time
 /// jumps when told.

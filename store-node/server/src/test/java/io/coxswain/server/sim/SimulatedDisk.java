@@ -1,6 +1,6 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.Disk;
+import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;

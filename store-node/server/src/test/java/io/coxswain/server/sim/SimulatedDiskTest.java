@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.world.Disk;
+import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;

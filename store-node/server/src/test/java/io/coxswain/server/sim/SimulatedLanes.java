@@ -1,8 +1,8 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.fault.StoreFault;
-import io.coxswain.server.lane.Lane;
-import io.coxswain.server.lane.Lanes;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.lane.Lane;
+import io.coxswain.server.base.lane.Lanes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

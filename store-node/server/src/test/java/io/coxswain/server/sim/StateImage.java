@@ -1,8 +1,8 @@
 package io.coxswain.server.sim;
 
-import io.coxswain.server.world.Disk;
-import io.coxswain.server.world.StateStore;
-import io.coxswain.server.world.StateStore.Family;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Family;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.coxswain.tools.agent;
 
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.backup.Manifest;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.archive.Times;

@@ -2,7 +2,7 @@ package io.coxswain.tools.archive;
 
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.etcd.HashKVResponse;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

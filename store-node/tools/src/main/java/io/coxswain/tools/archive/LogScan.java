@@ -3,7 +3,7 @@ package io.coxswain.tools.archive;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.client.Failures;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

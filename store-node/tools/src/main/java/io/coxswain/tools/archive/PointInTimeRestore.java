@@ -1,7 +1,7 @@
 package io.coxswain.tools.archive;
 
 import io.coxswain.api.backup.Manifest;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

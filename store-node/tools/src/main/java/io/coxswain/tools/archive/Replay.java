@@ -3,7 +3,7 @@ package io.coxswain.tools.archive;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import io.coxswain.tools.archive.SegmentReader.Mismatch;
 import java.io.IOException;
 import java.time.Instant;

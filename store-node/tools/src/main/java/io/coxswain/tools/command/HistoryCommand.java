@@ -2,7 +2,7 @@ package io.coxswain.tools.command;
 
 import static java.util.Objects.requireNonNull;
 
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.LogScan;
 import io.coxswain.tools.archive.Scratch;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.ReadLogResponse;
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.PointInTimeRestore;

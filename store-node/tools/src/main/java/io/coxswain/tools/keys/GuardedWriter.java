@@ -8,7 +8,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -22,7 +22,7 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
 import io.grpc.Channel;
 import io.grpc.Status;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.coxswain.tools.keys;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.backup.Replica;
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.cluster.backup.Replica;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;

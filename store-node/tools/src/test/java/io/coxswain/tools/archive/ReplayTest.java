@@ -9,7 +9,7 @@ import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.backup.Replica;
+import io.coxswain.server.cluster.backup.Replica;
 import io.coxswain.tools.storage.DirectoryStore;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -9,7 +9,7 @@ import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.raft.Entry;
-import io.coxswain.server.wal.PoisonEntry;
+import io.coxswain.server.storage.wal.PoisonEntry;
 import io.coxswain.tools.command.CommandRunner.Run;
 import java.nio.file.Path;
 import java.util.List;

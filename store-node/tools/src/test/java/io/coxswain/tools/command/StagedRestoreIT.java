@@ -11,7 +11,7 @@ import io.coxswain.api.backup.AgentReport;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.StoreProcess;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.base.version.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.coxswain.tools.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.base.keys.KeyRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,12 +2,12 @@ package io.coxswain.tools.simulation;
 
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
-import io.coxswain.server.backup.ExportLane;
-import io.coxswain.server.backup.ExportedStore;
-import io.coxswain.server.mvcc.HashAnswer;
+import io.coxswain.server.cluster.backup.ExportLane;
+import io.coxswain.server.cluster.backup.ExportedStore;
+import io.coxswain.server.cluster.state.AppliedState;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
-import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.storage.mvcc.HashAnswer;
 import io.coxswain.tools.agent.Source;
 import io.grpc.Status;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.coxswain.tools.standby;
 
-import static io.coxswain.server.apply.StateWorld.bytes;
-import static io.coxswain.server.apply.StateWorld.putOf;
+import static io.coxswain.server.statemachine.apply.StateWorld.bytes;
+import static io.coxswain.server.statemachine.apply.StateWorld.putOf;
 
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.raftpb.TenantChange;
-import io.coxswain.server.apply.LoggedState;
+import io.coxswain.server.statemachine.apply.LoggedState;
 import java.util.List;
 import java.util.Random;
 

@@ -7,7 +7,7 @@ import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyState;
-import io.coxswain.server.apply.LoggedState;
+import io.coxswain.server.statemachine.apply.LoggedState;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.ArchivedLog;
 import io.coxswain.tools.archive.Archives;

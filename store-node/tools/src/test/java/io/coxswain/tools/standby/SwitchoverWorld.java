@@ -2,8 +2,8 @@ package io.coxswain.tools.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.apply.LoggedState;
-import io.coxswain.server.contract.ClusterRole;
+import io.coxswain.server.statemachine.apply.LoggedState;
+import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.tools.archive.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;

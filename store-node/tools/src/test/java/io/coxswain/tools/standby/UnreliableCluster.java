@@ -4,7 +4,7 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
-import io.coxswain.server.apply.LoggedState;
+import io.coxswain.server.statemachine.apply.LoggedState;
 import java.io.IOException;
 import java.util.Optional;
 

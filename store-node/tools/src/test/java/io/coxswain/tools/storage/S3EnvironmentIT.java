@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.coxswain.certificates.Pem;
 import io.coxswain.harness.LoopbackProxy;
-import io.coxswain.server.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestAuthority;
 import io.coxswain.tools.command.Commands;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,8 +3,8 @@ package io.coxswain.server.sim.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.storage.mvcc.RangeQuery;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -6,11 +6,11 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseGrantResponse;
 import io.coxswain.api.etcd.PutRequest;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,10 +3,10 @@ package io.coxswain.server.sim.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.storage.mvcc.KvReads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

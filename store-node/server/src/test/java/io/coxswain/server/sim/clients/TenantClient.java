@@ -1,17 +1,17 @@
 package io.coxswain.server.sim.clients;
 
-import static io.coxswain.server.tenant.TenantFixtures.limits;
-import static io.coxswain.server.tenant.TenantFixtures.tenant;
+import static io.coxswain.server.limits.tenant.TenantFixtures.limits;
+import static io.coxswain.server.limits.tenant.TenantFixtures.tenant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.raftpb.TenantChange;
-import io.coxswain.server.contract.RequestKind;
-import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import io.coxswain.server.storage.mvcc.TenantSpace;
 
 /// Sets and removes tenants while other clients write. One has tight limits on the keys of [ChurnClient], which tolerates rejections.
 /// The other covers all keys, so its usage must equal the store's own counters.

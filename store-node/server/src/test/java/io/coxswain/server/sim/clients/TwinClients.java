@@ -9,12 +9,12 @@ import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.contract.RequestKind;
-import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import io.coxswain.server.storage.mvcc.RangeQuery;
 import java.util.List;
 
 /// Clients that put or delete two keys in one transaction, at times with a look at the past in between

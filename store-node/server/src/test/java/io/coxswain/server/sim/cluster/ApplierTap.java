@@ -1,10 +1,10 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.raft.Entry;
-import io.coxswain.server.apply.Outcome;
+import io.coxswain.server.cluster.state.ApplierEvent;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SimulatedLanes;
-import io.coxswain.server.state.ApplierEvent;
+import io.coxswain.server.statemachine.apply.Outcome;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.coxswain.server.sim.cluster;
 
-import io.coxswain.server.bootstrap.RemotePeers;
-import io.coxswain.server.contract.Membership.Member;
-import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.base.disk.DataLayout;
+import io.coxswain.server.cluster.bootstrap.RemotePeers;
 import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.statemachine.contract.Membership.Member;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

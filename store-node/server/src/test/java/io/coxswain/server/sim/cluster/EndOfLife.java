@@ -1,8 +1,8 @@
 package io.coxswain.server.sim.cluster;
 
-import io.coxswain.server.config.ConfigRefused;
-import io.coxswain.server.fault.FaultCode;
-import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.base.config.ConfigRefused;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.sim.PowerCut;
 import io.coxswain.server.sim.ProcessEnd;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.raft.Entry;
-import io.coxswain.server.apply.Outcome;
 import io.coxswain.server.node.MemberCore;
+import io.coxswain.server.statemachine.apply.Outcome;
 
 /// Follows the state machines of the members that clients can reach.
 public interface MemberObserver {

@@ -1,9 +1,9 @@
 package io.coxswain.server.sim.cluster;
 
-import io.coxswain.server.contract.Membership.Change;
-import io.coxswain.server.contract.Membership.Member;
-import io.coxswain.server.contract.Membership.Snapshot;
 import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.statemachine.contract.Membership.Change;
+import io.coxswain.server.statemachine.contract.Membership.Member;
+import io.coxswain.server.statemachine.contract.Membership.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

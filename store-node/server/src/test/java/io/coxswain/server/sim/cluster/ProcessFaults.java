@@ -1,8 +1,8 @@
 package io.coxswain.server.sim.cluster;
 
+import io.coxswain.server.cluster.state.ApplierEvent;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedLanes;
-import io.coxswain.server.state.ApplierEvent;
 
 /// What goes wrong with the processes and the machines they run on.
 final class ProcessFaults {

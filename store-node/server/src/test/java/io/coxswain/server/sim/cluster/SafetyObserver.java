@@ -3,7 +3,7 @@ package io.coxswain.server.sim.cluster;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Message;
 import io.coxswain.raft.Payload;
-import io.coxswain.server.wal.RecoveredLog;
+import io.coxswain.server.storage.wal.RecoveredLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.RoleKind;
-import io.coxswain.server.apply.AppliedMetadata;
-import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import io.coxswain.server.sim.SimulatedWorld;
+import io.coxswain.server.statemachine.apply.AppliedMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.coxswain.server.sim.cluster;
 
-import io.coxswain.server.peer.LinkFigures;
-import io.coxswain.server.peer.LinkMeter;
-import io.coxswain.server.peer.LinkObserver;
-import io.coxswain.server.peer.PeerIdentity;
-import io.coxswain.server.peer.Reception;
+import io.coxswain.server.cluster.peer.LinkFigures;
+import io.coxswain.server.cluster.peer.LinkMeter;
+import io.coxswain.server.cluster.peer.LinkObserver;
+import io.coxswain.server.cluster.peer.PeerIdentity;
+import io.coxswain.server.cluster.peer.Reception;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.net.URI;

@@ -1,18 +1,18 @@
 package io.coxswain.server.sim.cluster;
 
-import io.coxswain.server.bootstrap.Bootstrap;
-import io.coxswain.server.bootstrap.QuorumRecovery;
-import io.coxswain.server.bootstrap.RemotePeers;
-import io.coxswain.server.bootstrap.UrlComparison;
-import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.disk.ReservedDisk;
-import io.coxswain.server.fault.StoreFault;
-import io.coxswain.server.monitor.DiskSpaceMonitor;
+import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.disk.ReservedDisk;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.cluster.bootstrap.Bootstrap;
+import io.coxswain.server.cluster.bootstrap.QuorumRecovery;
+import io.coxswain.server.cluster.bootstrap.RemotePeers;
+import io.coxswain.server.cluster.bootstrap.UrlComparison;
+import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
-import io.coxswain.server.version.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.cluster;
 
-import io.coxswain.server.platform.TcpInfo;
+import io.coxswain.server.base.platform.TcpInfo;
 import java.util.function.Consumer;
 
 /// What the kernels of the hosts add to a probe, and what they report to the meters of a member.

@@ -1,18 +1,18 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.raft.RoleKind;
-import io.coxswain.server.bootstrap.Bootstrap;
-import io.coxswain.server.consensus.ConsensusView;
-import io.coxswain.server.disk.ReservedDisk;
-import io.coxswain.server.memory.Ledger;
-import io.coxswain.server.memory.MemoryPlan;
-import io.coxswain.server.memory.Share;
+import io.coxswain.server.base.disk.ReservedDisk;
+import io.coxswain.server.cluster.bootstrap.Bootstrap;
+import io.coxswain.server.cluster.consensus.ConsensusView;
+import io.coxswain.server.cluster.peer.PeerIdentity;
+import io.coxswain.server.cluster.peer.ProgressMemory;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.limits.memory.Share;
 import io.coxswain.server.node.Mailboxes;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.node.PeerClient;
 import io.coxswain.server.node.PeerRequests;
-import io.coxswain.server.peer.PeerIdentity;
-import io.coxswain.server.peer.ProgressMemory;
 import io.coxswain.server.sim.SimulatedClock;
 import io.coxswain.server.sim.SimulatedLanes;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.raft.Message;
-import io.coxswain.server.peer.SteppedTransfer;
+import io.coxswain.server.cluster.peer.SteppedTransfer;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.io.IOException;

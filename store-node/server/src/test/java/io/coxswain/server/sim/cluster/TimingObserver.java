@@ -4,7 +4,7 @@ import io.coxswain.raft.Input;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
 import io.coxswain.raft.Timing;
-import io.coxswain.server.consensus.ConsensusEvent;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.sim.SimulatedClock;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,9 +9,9 @@ import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
-import io.coxswain.server.consensus.ConsensusEvent;
-import io.coxswain.server.contract.Membership.Member;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.node.MemberCore;
+import io.coxswain.server.statemachine.contract.Membership.Member;
 import java.util.List;
 
 /// The promises of a leader that tunes and gives way by itself, checked when its consensus lane takes the order. One for each life of a member.

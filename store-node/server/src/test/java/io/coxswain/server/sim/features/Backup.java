@@ -1,21 +1,21 @@
 package io.coxswain.server.sim.features;
 
 import com.google.protobuf.ByteString;
-import io.coxswain.server.apply.Callers;
-import io.coxswain.server.apply.ReplicatedState;
-import io.coxswain.server.apply.WorkObserver;
-import io.coxswain.server.backup.ExportedStore;
-import io.coxswain.server.backup.LoadedSnapshot;
-import io.coxswain.server.backup.Replica;
-import io.coxswain.server.lease.LeaseStore;
-import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.cluster.backup.ExportedStore;
+import io.coxswain.server.cluster.backup.LoadedSnapshot;
+import io.coxswain.server.cluster.backup.Replica;
+import io.coxswain.server.cluster.state.AppliedState;
+import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.sim.model.LogModel;
 import io.coxswain.server.sim.model.StateCheck;
 import io.coxswain.server.sim.model.StateModel;
-import io.coxswain.server.state.AppliedState;
-import io.coxswain.server.watch.AppliedRevision;
-import io.coxswain.server.watch.WatchFeed;
-import io.coxswain.server.world.StateStore;
+import io.coxswain.server.statemachine.apply.Callers;
+import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WorkObserver;
+import io.coxswain.server.statemachine.lease.LeaseStore;
+import io.coxswain.server.statemachine.watch.AppliedRevision;
+import io.coxswain.server.statemachine.watch.WatchFeed;
 import java.io.IOException;
 import java.util.List;
 

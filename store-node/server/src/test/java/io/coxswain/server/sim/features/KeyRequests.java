@@ -19,10 +19,10 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.fault.RequestFailed;
+import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.sim.SeededRandomness;
-import io.coxswain.server.validation.ApiLimits;
-import io.coxswain.server.validation.RequestChecks;
+import io.coxswain.server.statemachine.validation.ApiLimits;
+import io.coxswain.server.statemachine.validation.RequestChecks;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 

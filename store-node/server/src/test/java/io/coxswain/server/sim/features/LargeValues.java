@@ -7,10 +7,10 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.mvcc.KvWrites;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.model.KeyModel;
+import io.coxswain.server.storage.mvcc.KvWrites;
 import java.util.List;
 import java.util.stream.Stream;
 

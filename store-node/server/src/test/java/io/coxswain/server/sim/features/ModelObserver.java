@@ -1,8 +1,7 @@
 package io.coxswain.server.sim.features;
 
 import io.coxswain.raft.Entry;
-import io.coxswain.server.apply.Outcome;
-import io.coxswain.server.contract.Membership;
+import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.cluster.MemberObserver;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
@@ -11,7 +10,8 @@ import io.coxswain.server.sim.model.KeyModel;
 import io.coxswain.server.sim.model.LogModel;
 import io.coxswain.server.sim.model.StateCheck;
 import io.coxswain.server.sim.model.StateModel;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.statemachine.apply.Outcome;
+import io.coxswain.server.statemachine.contract.Membership;
 import java.util.EnumSet;
 import java.util.Set;
 

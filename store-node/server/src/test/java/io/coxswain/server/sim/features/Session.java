@@ -7,11 +7,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.model.KeyModel;
 import io.coxswain.server.sim.model.StateModel;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.List;
 import java.util.Set;
 

@@ -25,10 +25,10 @@ import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
 import io.coxswain.api.etcd.AuthUserListRequest;
 import io.coxswain.api.etcd.AuthUserRevokeRoleRequest;
 import io.coxswain.api.etcd.AuthenticateRequest;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.model.AuthModel;
 import io.coxswain.server.sim.model.Passwords;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 

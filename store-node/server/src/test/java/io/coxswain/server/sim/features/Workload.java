@@ -5,11 +5,11 @@ import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 
 import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.KVGrpc;
-import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.sim.clients.AuthClients;
 import io.coxswain.server.sim.clients.TenantClient;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.Membership.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

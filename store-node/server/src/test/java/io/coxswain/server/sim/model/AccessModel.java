@@ -2,7 +2,7 @@ package io.coxswain.server.sim.model;
 
 import static io.coxswain.api.auth.Permission.Type.READ;
 import static io.coxswain.api.auth.Permission.Type.WRITE;
-import static io.coxswain.server.fault.RequestFailed.rejectIf;
+import static io.coxswain.server.base.fault.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.AuthModel.ROOT;
 import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 import static io.coxswain.server.sim.model.KeyHistory.isWithin;
@@ -30,7 +30,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.WatchCreateRequest;
-import io.coxswain.server.contract.Caller;
+import io.coxswain.server.statemachine.contract.Caller;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.fault.RequestFailed.rejectIf;
+import static io.coxswain.server.base.fault.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.KeyHistory.BYTEWISE;
 import static io.coxswain.server.sim.model.KeyHistory.isWithin;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -21,7 +21,7 @@ import io.coxswain.api.etcd.AuthUserDeleteRequest;
 import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
 import io.coxswain.api.etcd.AuthUserRevokeRoleRequest;
 import io.coxswain.api.etcd.InternalAuthenticateRequest;
-import io.coxswain.server.fault.RequestFailed;
+import io.coxswain.server.base.fault.RequestFailed;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;

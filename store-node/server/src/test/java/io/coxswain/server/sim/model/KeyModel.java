@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.fault.RequestFailed.rejectIf;
+import static io.coxswain.server.base.fault.RequestFailed.rejectIf;
 import static io.coxswain.server.sim.model.KeyHistory.BYTEWISE;
 import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 

@@ -34,7 +34,7 @@ import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.SnapshotRequest;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.TxnRequest;
-import io.coxswain.server.txn.ReadOnlyTxn;
+import io.coxswain.server.statemachine.txn.ReadOnlyTxn;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,10 +4,10 @@ import static io.coxswain.server.sim.model.KeyHistory.UNBOUNDED;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.AuthRoleGetRequest;
-import io.coxswain.server.auth.AuthReads;
-import io.coxswain.server.mvcc.RangeQuery;
-import io.coxswain.server.mvcc.TenantSpace;
-import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.cluster.state.AppliedState;
+import io.coxswain.server.statemachine.auth.AuthReads;
+import io.coxswain.server.storage.mvcc.RangeQuery;
+import io.coxswain.server.storage.mvcc.TenantSpace;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;

@@ -1,6 +1,6 @@
 package io.coxswain.server.sim.model;
 
-import static io.coxswain.server.fault.RequestFailed.rejectIf;
+import static io.coxswain.server.base.fault.RequestFailed.rejectIf;
 
 import com.google.protobuf.Message;
 import io.coxswain.api.error.WireError;
@@ -21,9 +21,9 @@ import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.raftpb.TenantChange;
-import io.coxswain.server.contract.Caller;
-import io.coxswain.server.fault.RequestFailed;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.statemachine.contract.Caller;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.etcd.LeaseGrantRequest;
-import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

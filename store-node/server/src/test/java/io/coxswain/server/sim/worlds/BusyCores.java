@@ -3,7 +3,7 @@ package io.coxswain.server.sim.worlds;
 import static io.coxswain.server.sim.worlds.TunedCluster.MILLI;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.coxswain.server.platform.TcpInfo;
+import io.coxswain.server.base.platform.TcpInfo;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedKernels;

@@ -2,8 +2,9 @@ package io.coxswain.server.sim.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.fault.FaultCode;
-import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.clients.Clients;
 import io.coxswain.server.sim.clients.Clients.CompactedBy;
@@ -16,7 +17,6 @@ import io.coxswain.server.sim.features.Coverage;
 import io.coxswain.server.sim.features.Feature;
 import io.coxswain.server.sim.features.ModelObserver;
 import io.coxswain.server.sim.features.Workload;
-import io.coxswain.server.version.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

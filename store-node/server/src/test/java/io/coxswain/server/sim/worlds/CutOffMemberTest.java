@@ -3,8 +3,8 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.consensus.ConsensusLoop;
-import io.coxswain.server.fault.RequestFailed;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.cluster.consensus.ConsensusLoop;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;

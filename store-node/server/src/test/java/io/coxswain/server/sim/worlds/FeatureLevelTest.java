@@ -3,11 +3,11 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.contract.Membership.Change;
+import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.statemachine.contract.Membership.Change;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.PutRequest;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.etcd.LeaseGrantRequest;
-import io.coxswain.server.contract.Faults;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.statemachine.contract.Faults;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.etcd.LeaseGrantRequest;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,14 +3,14 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.bootstrap.DirectoryId;
-import io.coxswain.server.bootstrap.DirectoryIds;
-import io.coxswain.server.contract.Membership.Change;
-import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.cluster.bootstrap.DirectoryId;
+import io.coxswain.server.cluster.bootstrap.DirectoryIds;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.Membership.Change;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

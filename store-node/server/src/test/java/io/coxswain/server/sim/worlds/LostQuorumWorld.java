@@ -2,8 +2,6 @@ package io.coxswain.server.sim.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.contract.Membership;
-import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.Mark;
@@ -13,6 +11,8 @@ import io.coxswain.server.sim.cluster.SimulatedLife;
 import io.coxswain.server.sim.features.Feature;
 import io.coxswain.server.sim.features.ModelObserver;
 import io.coxswain.server.sim.model.LogModel;
+import io.coxswain.server.statemachine.contract.Membership;
+import io.coxswain.server.statemachine.membership.MemberList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

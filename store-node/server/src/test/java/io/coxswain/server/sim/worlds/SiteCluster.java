@@ -2,10 +2,10 @@ package io.coxswain.server.sim.worlds;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.PutRequest;
-import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

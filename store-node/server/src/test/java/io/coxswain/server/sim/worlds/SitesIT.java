@@ -3,11 +3,11 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.coxswain.server.contract.Membership.Member;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.sim.clients.Clients;
 import io.coxswain.server.sim.clients.Clients.CompactedBy;
+import io.coxswain.server.statemachine.contract.Membership.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;

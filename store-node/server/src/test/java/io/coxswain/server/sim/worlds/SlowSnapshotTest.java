@@ -2,7 +2,7 @@ package io.coxswain.server.sim.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.base.disk.DataLayout;
 import io.coxswain.server.sim.clients.ChurnClient;
 import io.coxswain.server.sim.cluster.LogMarks;
 import io.coxswain.server.sim.cluster.Mark;

@@ -3,7 +3,7 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.raftpb.FeatureLevelChange;
-import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.clients.Clients;
@@ -11,7 +11,7 @@ import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedFaults;
 import io.coxswain.server.sim.cluster.SimulatedHost;
-import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

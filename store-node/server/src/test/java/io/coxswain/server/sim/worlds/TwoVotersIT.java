@@ -2,9 +2,9 @@ package io.coxswain.server.sim.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.statemachine.contract.Membership.Change;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

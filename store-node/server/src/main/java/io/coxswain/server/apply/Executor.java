@@ -1,8 +1,0 @@
-package io.coxswain.server.apply;
-
-/// Executes or rejects one command. Executors form a chain, in which each handles one concern and
-/// delegates to the next.
-@FunctionalInterface
-interface Executor {
-  Result execute(Command command, Group group);
-}

@@ -1,0 +1,144 @@
+package io.coxswain.server.base.config;
+
+import io.coxswain.server.base.config.YamlValue.Scalar;
+import io.coxswain.server.base.config.YamlValue.Section;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// etcd's YAML (or JSON) configuration file: the flags' names as keys, durations as nanoseconds or text.
+final class ConfigFile {
+  /// The exponent is limited to two digits, because the number is expanded to plain notation.
+  private static final Pattern FLOAT =
+      Pattern.compile("[-+]?[0-9]+(\\.[0-9]*([eE][-+]?[0-9]{1,2})?|[eE][-+]?[0-9]{1,2})");
+
+  /// etcd's sections for TLS.
+  private static final Set<String> TLS_SECTIONS =
+      Set.of("client-transport-security", "peer-transport-security");
+
+  private ConfigFile() {}
+
+  static void parse(String path, Machine machine, Settings.Collector into) {
+    if (!(read(path, machine) instanceof Section root)) {
+      throw new ConfigRefused("%s must contain 'name: value' lines.".formatted(path));
+    }
+    root.values()
+        .forEach((written, value) -> {
+          // Go's JSON decoder matches keys case-insensitively.
+          String key = written.toLowerCase(Locale.ROOT);
+          if (TLS_SECTIONS.contains(key) && value instanceof Section tls) {
+            tls.values()
+                .forEach((inner, one) ->
+                    addSetting(
+                        tlsFlag(key, inner.toLowerCase(Locale.ROOT)),
+                        one,
+                        "'%s' of '%s' in %s".formatted(inner, written, path),
+                        into));
+          } else if (key.equals("discovery-config") && value instanceof Section discovery) {
+            addDiscoverySettings(discovery, "'%s' in %s".formatted(written, path), into);
+          } else {
+            addSetting(key, value, "'%s' in %s".formatted(written, path), into);
+          }
+        });
+  }
+
+  private static void addSetting(
+      String key, YamlValue value, String displayName, Settings.Collector into) {
+    if (key.equals(Flag.CONFIG_FILE.key())) {
+      throw new ConfigRefused(displayName + " cannot name another configuration file.");
+    }
+    if (!Settings.Collector.isKnown(key)) {
+      into.warn(Settings.Collector.unknownFlagMessage(key, displayName) + " It is ignored.");
+    } else if (hasValue(value)) {
+      into.put(key, text(key, value, displayName), displayName);
+    }
+  }
+
+  /// Flattens `discovery-config`. Each leaf key maps to the flag `--discovery-KEY`, except that
+  /// `username` maps to `--discovery-user`.
+  private static void addDiscoverySettings(
+      Section section, String displayName, Settings.Collector into) {
+    section
+        .values()
+        .forEach((written, value) -> {
+          if (value instanceof Section inner) {
+            addDiscoverySettings(inner, displayName, into);
+          } else {
+            String key = written.toLowerCase(Locale.ROOT).replace("username", "user");
+            addSetting(
+                "discovery-" + key, value, "'%s' of %s".formatted(written, displayName), into);
+          }
+        });
+  }
+
+  /// The flag that corresponds to a key in a TLS section.
+  private static String tlsFlag(String section, String key) {
+    String side = section.substring(0, section.indexOf('-'));
+    if (key.startsWith("allowed-")) {
+      return "%s-cert-%s".formatted(side, key);
+    }
+    return side.equals("peer") ? "peer-" + key : key;
+  }
+
+  private static YamlValue read(String path, Machine machine) {
+    try {
+      YamlValue found = YamlText.parse(machine.read(path));
+      return found instanceof Scalar nothing && nothing.isNull() ? Section.EMPTY : found;
+    } catch (IllegalArgumentException malformed) {
+      throw new ConfigRefused("%s is not valid YAML: %s".formatted(path, malformed.getMessage()));
+    } catch (IOException unreadable) {
+      throw new ConfigRefused("--config-file: " + unreadable.getMessage());
+    }
+  }
+
+  private static boolean hasValue(YamlValue value) {
+    return switch (value) {
+      case Scalar scalar -> !scalar.isNull();
+      case YamlValue.Sequence _ -> true;
+      case Section section -> !section.isEmpty();
+    };
+  }
+
+  private static String text(String key, YamlValue value, String displayName) {
+    if (value instanceof Section && Flag.byKey(key).isPresent()) {
+      throw new ConfigRefused(displayName + " must be one value, not a section.");
+    }
+    if (!(value instanceof Scalar scalar)) {
+      return value.text();
+    }
+    if (CommandLine.isBoolean(key)) {
+      return scalar.booleanText();
+    }
+    return scalar.plain()
+        ? Flag.byKey(key)
+            .map(flag -> normalizeNumber(flag.kind(), scalar.text()))
+            .orElse(scalar.text())
+        : scalar.text();
+  }
+
+  /// Normalizes a YAML number as etcd does: `8e3` is an integer, and a duration without a unit is
+  /// in nanoseconds.
+  private static String normalizeNumber(Flag.Kind kind, String text) {
+    return switch (kind) {
+      case NUMBER -> toPlainNumber(text);
+      case DURATION -> nanoseconds(toPlainNumber(text));
+      case TEXT, BOOLEAN, URLS -> text;
+    };
+  }
+
+  private static String toPlainNumber(String text) {
+    return FLOAT.matcher(text).matches()
+        ? new BigDecimal(text).stripTrailingZeros().toPlainString()
+        : text;
+  }
+
+  private static String nanoseconds(String text) {
+    try {
+      return GoText.parseLong(text) + "ns";
+    } catch (NumberFormatException withUnit) {
+      return text;
+    }
+  }
+}

@@ -1,0 +1,289 @@
+package io.coxswain.server.base.config;
+
+import static io.coxswain.server.base.config.Flag.*;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Parses and validates raw [Settings] into a [NodeConfig].
+final class ConfigParser {
+  /// Above this etcd warns: recovery of a lost member gets slow.
+  private static final long QUOTA_BYTES_ADVISED_MAX = 8L << 30;
+
+  private static final Duration PROGRESS_INTERVAL_MIN = Duration.ofMillis(100);
+
+  /// Aliases of log levels that etcd's logger accepts.
+  private static final Map<String, String> LEVEL_ALIASES =
+      Map.of("warning", "warn", "dpanic", "panic");
+
+  private static final int BCRYPT_COST_MIN = 4;
+  private static final int BCRYPT_COST_MAX = 31;
+
+  private final Settings settings;
+  private final Machine machine;
+  private final List<String> warnings;
+
+  ConfigParser(Settings settings, Machine machine) {
+    this.settings = settings;
+    this.machine = machine;
+    this.warnings = new ArrayList<>(settings.warnings());
+  }
+
+  NodeConfig toConfig() {
+    String name = settings.get(NAME);
+    String dataDir = settings.has(DATA_DIR) ? settings.get(DATA_DIR) : name + ".etcd";
+    InitialCluster listed = InitialCluster.read(settings.get(INITIAL_CLUSTER));
+    NodeConfig.Urls urls =
+        new OwnUrls(settings, machine).read(listed.peerUrlsByName().getOrDefault(name, List.of()));
+    // Without --initial-cluster, form a single-member cluster with the advertised peer URLs.
+    InitialCluster cluster =
+        settings.has(INITIAL_CLUSTER)
+            ? listed
+            : InitialCluster.singleMember(name, urls.advertisePeer());
+    return new NodeConfig(
+        name,
+        dataDir,
+        walDir(dataDir),
+        SiteFlags.read(settings, urls.listenPeer()),
+        urls,
+        bootstrap(cluster),
+        new NodeConfig.Timing(
+            integer(HEARTBEAT_INTERVAL),
+            integer(ELECTION_TIMEOUT),
+            settings.oneOf(Flag.TEMPO, List.of("observe", "auto")).equals("auto"),
+            settings.oneOf(Flag.TEMPO_PROFILE, List.of("standard", "fast")).equals("fast")),
+        limits(),
+        new NodeConfig.Grpc(
+            numberOrDefault(MAX_CONCURRENT_STREAMS),
+            duration(GRPC_KEEPALIVE_MIN_TIME),
+            duration(GRPC_KEEPALIVE_INTERVAL),
+            duration(GRPC_KEEPALIVE_TIMEOUT)),
+        features(),
+        tls(urls, dataDir),
+        auth(),
+        logging(),
+        warnings);
+  }
+
+  /// The value of `--wal-dir`, or empty if it is unset or names the default WAL location.
+  private String walDir(String dataDir) {
+    String given = settings.get(Flag.WAL_DIR);
+    if (given.isEmpty()) {
+      return "";
+    }
+    Path data = path(DATA_DIR, dataDir);
+    Path log = path(Flag.WAL_DIR, given);
+    if (log.equals(data.resolve("member/wal"))) {
+      return "";
+    }
+    if (data.startsWith(log) || log.startsWith(data.resolve("member"))) {
+      throw new ConfigRefused(
+          "--wal-dir must be a separate directory: not --data-dir, a parent of it, or a"
+              + " directory inside its member subdirectory.");
+    }
+    return given;
+  }
+
+  private static Path path(Flag flag, String text) {
+    try {
+      return Path.of(text).toAbsolutePath().normalize();
+    } catch (InvalidPathException wrong) {
+      throw new ConfigRefused(
+          "%s is not a valid path: %s.".formatted(flag.option(), wrong.getReason()));
+    }
+  }
+
+  private NodeConfig.Tls tls(NodeConfig.Urls urls, String dataDir) {
+    TlsFlags flags = new TlsFlags(settings, dataDir);
+    return new NodeConfig.Tls(
+        flags.clients(
+            Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics())
+                .flatMap(List::stream)
+                .toList()),
+        flags.peers(urls.listenPeer()));
+  }
+
+  private NodeConfig.Auth auth() {
+    Duration ttl = Duration.ofSeconds(numberOrDefault(AUTH_TOKEN_TTL));
+    int cost = integer(BCRYPT_COST);
+    if (cost < BCRYPT_COST_MIN || cost > BCRYPT_COST_MAX) {
+      warnings.add("--bcrypt-cost is out of range; passwords are hashed at the default cost of 10");
+      cost = Integer.parseInt(BCRYPT_COST.defaultValue());
+    }
+    return new NodeConfig.Auth(
+        TokenSettings.parse(settings.get(AUTH_TOKEN), ttl, warnings),
+        cost,
+        settings.isTrue(CLIENT_CERT_AUTH));
+  }
+
+  private NodeConfig.Bootstrap bootstrap(InitialCluster cluster) {
+    String state = settings.oneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
+    Optional<DiscoverySettings> discovery =
+        DiscoverySettings.read(settings, duration(Flag.DISCOVERY_REQUEST_TIMEOUT));
+    return new NodeConfig.Bootstrap(
+        cluster,
+        NodeConfig.Bootstrap.State.valueOf(state.toUpperCase(Locale.ROOT)),
+        settings.get(discovery.isPresent() ? Flag.DISCOVERY_TOKEN : INITIAL_CLUSTER_TOKEN),
+        recovery(),
+        QuorumSurvivors.read(settings.get(QUORUM_SURVIVORS)),
+        RestoreConfig.stageName(settings.get(Flag.TAKE_STAGED)),
+        discovery);
+  }
+
+  private NodeConfig.Bootstrap.Recovery recovery() {
+    boolean force = settings.isTrue(FORCE_NEW_CLUSTER);
+    boolean recover = settings.isTrue(RECOVER_QUORUM);
+    if (force && recover) {
+      throw new ConfigRefused(
+          "--force-new-cluster and --recover-quorum cannot both be set; see"
+              + " docs/runbooks/quorum-lost.md to choose one.");
+    }
+    return force
+        ? NodeConfig.Bootstrap.Recovery.FORCE_NEW_CLUSTER
+        : recover
+            ? NodeConfig.Bootstrap.Recovery.RECOVER_QUORUM
+            : NodeConfig.Bootstrap.Recovery.NONE;
+  }
+
+  private NodeConfig.Limits limits() {
+    long quota = number(QUOTA_BACKEND_BYTES);
+    if (quota > QUOTA_BYTES_ADVISED_MAX) {
+      warnings.add(
+          "--quota-backend-bytes is above 8 GiB; a replacement member will take a long"
+              + " time to catch up");
+    }
+    return new NodeConfig.Limits(
+        numberOrDefault(SNAPSHOT_COUNT),
+        numberOrDefault(SNAPSHOT_CATCHUP_ENTRIES),
+        quota == 0 ? NodeConfig.Limits.QUOTA_BYTES_DEFAULT : Math.max(quota, 0),
+        integer(MAX_TXN_OPS),
+        integer(MAX_REQUEST_BYTES),
+        integer(MAX_LEARNERS),
+        settings.isTrue(STRICT_RECONFIG_CHECK),
+        number(SNAPSHOT_BYTES_PER_SECOND));
+  }
+
+  /// As in etcd, 0 selects the default, and a value below the minimum is raised to the minimum.
+  private Duration progressInterval() {
+    Duration configured = duration(WATCH_PROGRESS_NOTIFY_INTERVAL);
+    if (configured.isZero()) {
+      return GoDuration.parse(WATCH_PROGRESS_NOTIFY_INTERVAL.defaultValue());
+    }
+    if (configured.compareTo(PROGRESS_INTERVAL_MIN) < 0) {
+      warnings.add("--watch-progress-notify-interval is raised to its minimum of 100ms");
+      return PROGRESS_INTERVAL_MIN;
+    }
+    return configured;
+  }
+
+  private NodeConfig.Features features() {
+    FeatureGates gates = FeatureGates.parse(settings.get(FEATURE_GATES), warnings);
+    return new NodeConfig.Features(
+        progressInterval(),
+        duration(WARNING_APPLY_DURATION),
+        settings.oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
+        settings.isTrue(ENABLE_GRPC_GATEWAY),
+        new NodeConfig.Checks(
+            gates.isOn(FeatureGate.INITIAL_CORRUPT_CHECK),
+            duration(CORRUPT_CHECK_TIME),
+            gates.isOn(FeatureGate.COMPACT_HASH_CHECK),
+            duration(COMPACT_HASH_CHECK_TIME)),
+        compaction(),
+        new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST)),
+        gates.isOn(FeatureGate.LEASE_CHECKPOINT),
+        WarmUpMode.valueOf(
+            settings
+                .oneOf(Flag.WARM_UP, List.of("idle", "off", "training"))
+                .toUpperCase(Locale.ROOT)),
+        settings.isTrue(Flag.REDIRECT_CLIENTS));
+  }
+
+  private CompactionMode compaction() {
+    String mode = settings.oneOf(AUTO_COMPACTION_MODE, List.of("periodic", "revision"));
+    return CompactionMode.parse(mode.equals("periodic"), settings.get(AUTO_COMPACTION_RETENTION));
+  }
+
+  private NodeConfig.Logging logging() {
+    List<String> outputs = outputs();
+    return new NodeConfig.Logging(
+        level(),
+        settings.oneOf(LOG_FORMAT, List.of("json", "console")).equals("json")
+            ? NodeConfig.Logging.Format.JSON
+            : NodeConfig.Logging.Format.CONSOLE,
+        outputs,
+        LogRotation.read(settings, outputs));
+  }
+
+  private NodeConfig.Logging.Level level() {
+    String word = settings.get(LOG_LEVEL).toLowerCase(Locale.ROOT);
+    String level = LEVEL_ALIASES.getOrDefault(word, word);
+    return Stream.of(NodeConfig.Logging.Level.values())
+        .filter(known -> known.name().equalsIgnoreCase(level))
+        .findFirst()
+        .orElseThrow(() -> settings.notOneOf(LOG_LEVEL, "debug, info, warn, error, panic, fatal"));
+  }
+
+  private List<String> outputs() {
+    Set<String> outputs = new LinkedHashSet<>();
+    for (String output : settings.get(LOG_OUTPUTS).split(",", -1)) {
+      switch (output.strip()) {
+        case "" -> {}
+        case "default" -> outputs.add(NodeConfig.Logging.STDERR);
+        case "systemd/journal" -> {
+          warnings.add("--log-outputs=systemd/journal writes to stderr, which systemd collects");
+          outputs.add(NodeConfig.Logging.STDERR);
+        }
+        default -> outputs.add(output.strip());
+      }
+    }
+    return outputs.isEmpty() ? List.of(NodeConfig.Logging.STDERR) : List.copyOf(outputs);
+  }
+
+  private int integer(Flag flag) {
+    long value = number(flag);
+    if (value != (int) value) {
+      throw new ConfigRefused("%s is out of range: %d.".formatted(flag.option(), value));
+    }
+    return (int) value;
+  }
+
+  /// Treats 0 as unset, as etcd and gRPC-Go do.
+  private long numberOrDefault(Flag flag) {
+    long value = number(flag);
+    return value == 0 ? GoText.parseLong(flag.defaultValue()) : value;
+  }
+
+  private long number(Flag flag) {
+    String value = settings.get(flag);
+    try {
+      return GoText.parseLong(value);
+    } catch (NumberFormatException notANumber) {
+      throw new ConfigRefused(
+          "%s must be a whole number, was \"%s\".".formatted(flag.option(), value));
+    }
+  }
+
+  private Duration duration(Flag flag) {
+    String value = settings.get(flag);
+    try {
+      Duration duration = GoDuration.parse(value);
+      if (duration.isNegative()) {
+        throw new ConfigRefused("%s must not be negative.".formatted(flag.option()));
+      }
+      return duration;
+    } catch (IllegalArgumentException notADuration) {
+      throw new ConfigRefused(
+          "%s must be a duration such as 500ms or 1m30s, was \"%s\"."
+              .formatted(flag.option(), value));
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package io.coxswain.server.base.config;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/// The access to the host that parsing the configuration needs.
+public interface Machine {
+  /// Reads a whole text file.
+  String read(String path) throws IOException;
+
+  /// The host's externally reachable IP address, or empty if it has only a loopback address.
+  default Optional<String> address() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,188 @@
+package io.coxswain.server.base.config;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Raw values by flag, before they are parsed, and warnings for the user.
+///
+/// @param values only flags that were given
+/// @param warnings one line each
+record Settings(Map<Flag, String> values, List<String> warnings) {
+
+  Settings {
+    values = Map.copyOf(values);
+    warnings = List.copyOf(warnings);
+  }
+
+  /// Whether the flag was set to a non-empty value.
+  boolean has(Flag flag) {
+    return !values.getOrDefault(flag, "").isEmpty();
+  }
+
+  /// The configured value, or the default.
+  String get(Flag flag) {
+    return has(flag) || !flag.isDefaultWhenEmpty()
+        ? values.getOrDefault(flag, flag.defaultValue())
+        : flag.defaultValue();
+  }
+
+  /// The value as a comma-separated list, without empty items.
+  List<String> list(Flag flag) {
+    return Stream.of(get(flag).split(",", -1)).filter(item -> !item.isEmpty()).toList();
+  }
+
+  String oneOf(Flag flag, List<String> allowed) {
+    String value = get(flag);
+    if (!allowed.contains(value)) {
+      throw notOneOf(flag, String.join(", ", allowed));
+    }
+    return value;
+  }
+
+  ConfigRefused notOneOf(Flag flag, String allowed) {
+    return new ConfigRefused(
+        "%s must be one of %s, was \"%s\".".formatted(flag.option(), allowed, get(flag)));
+  }
+
+  /// Parses a boolean flag.
+  ///
+  /// @throws ConfigRefused if the value is not a boolean
+  boolean isTrue(Flag flag) {
+    String value = get(flag);
+    return GoText.parseBoolean(value)
+        .orElseThrow(() ->
+            new ConfigRefused(
+                "%s must be true or false, was \"%s\".".formatted(flag.option(), value)));
+  }
+
+  /// Merges the sources as etcd does: a configuration file replaces everything else, and a flag
+  /// overrides its environment variable.
+  ///
+  /// @throws ConfigRefused if a flag is unknown or unsupported
+  static Settings read(List<String> arguments, Map<String, String> environment, Machine machine) {
+    Collector flags = new Collector();
+    CommandLine.parse(arguments, flags);
+    String file =
+        flags
+            .explicitValue(Flag.CONFIG_FILE)
+            .filter(name -> !name.isEmpty())
+            .or(() -> Optional.ofNullable(environment.get(Flag.CONFIG_FILE.variable())))
+            .orElse("");
+    if (!file.isEmpty()) {
+      Collector fromFile = new Collector();
+      fromFile.warn(
+          "the configuration file %s is used; other flags and ETCD_* variables are ignored"
+              .formatted(file));
+      ConfigFile.parse(file, machine, fromFile);
+      return fromFile.toSettings();
+    }
+    addEnvironment(environment, flags);
+    // A configuration file is exempt from this check, and keeps the default advertise URLs.
+    if (flags.has(Flag.LISTEN_CLIENT_URLS.key()) && !flags.has(Flag.ADVERTISE_CLIENT_URLS.key())) {
+      throw new ConfigRefused(
+          "--advertise-client-urls is required when --listen-client-urls is set explicitly");
+    }
+    return flags.toSettings();
+  }
+
+  private static void addEnvironment(Map<String, String> environment, Collector into) {
+    environment.keySet().stream()
+        .filter(name -> name.startsWith("ETCD_"))
+        // As in etcd, an empty variable counts as unset. Compose files and Helm charts define many.
+        .filter(name -> !environment.getOrDefault(name, "").isEmpty())
+        .sorted()
+        .forEach(name -> {
+          String key = CommandLine.keyOfVariable(name);
+          String value = environment.getOrDefault(name, "");
+          if (into.has(key)) {
+            into.warn("the variable %s is shadowed by --%s".formatted(name, key));
+          } else if (!Collector.isKnown(key)) {
+            // A Kubernetes Service called "etcd" puts ETCD_SERVICE_HOST and its like into every
+            // pod.
+            into.warn("the variable %s is not known and is ignored".formatted(name));
+          } else {
+            into.put(key, value, name);
+          }
+        });
+  }
+
+  /// Collects name-value pairs. The last value for a name wins, except that feature gates
+  /// accumulate.
+  static final class Collector {
+    private final Map<Flag, String> values = new EnumMap<>(Flag.class);
+    private final Map<String, String> unsupported = new java.util.TreeMap<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /// Whether the name is a known flag, supported or not.
+    static boolean isKnown(String key) {
+      return Flag.byKey(key).isPresent() || UnsupportedFlags.find(key).isPresent();
+    }
+
+    boolean has(String key) {
+      return unsupported.containsKey(key) || Flag.byKey(key).map(values::containsKey).orElse(false);
+    }
+
+    Optional<String> explicitValue(Flag flag) {
+      return Optional.ofNullable(values.get(flag));
+    }
+
+    void warn(String line) {
+      warnings.add(line);
+    }
+
+    /// @param displayName the name as the user wrote it, for error messages
+    void put(String key, String value, String displayName) {
+      Optional<Flag> flag = Flag.byKey(key);
+      if (flag.isPresent() && flag.get() == Flag.FEATURE_GATES) {
+        values.merge(flag.get(), value, (before, more) -> before + "," + more);
+      } else if (flag.isPresent()) {
+        values.put(flag.get(), value);
+      } else if (UnsupportedFlags.find(key).isPresent()) {
+        unsupported.put(key, value);
+      } else {
+        throw new ConfigRefused(unknownFlagMessage(key, displayName));
+      }
+    }
+
+    Settings toSettings() {
+      unsupported.forEach(this::checkUnsupported);
+      return new Settings(values, warnings);
+    }
+
+    private void checkUnsupported(String key, String value) {
+      UnsupportedFlags.Unserved flag = UnsupportedFlags.find(key).orElseThrow();
+      if (flag.harmless().contains(normalize(key, value))) {
+        return;
+      }
+      switch (flag) {
+        case UnsupportedFlags.Unserved.Ignored(String why, _) ->
+            warn("--%s is accepted and ignored: %s".formatted(key, why));
+        case UnsupportedFlags.Unserved.Refused(String why, _) ->
+            throw new ConfigRefused(
+                "--%s=%s cannot be used: %s. Remove it.".formatted(key, value, why));
+      }
+    }
+
+    /// Normalizes Go's spellings of a boolean to `true` or `false`.
+    private static String normalize(String key, String value) {
+      return UnsupportedFlags.isBoolean(key)
+          ? GoText.parseBoolean(value).map(String::valueOf).orElse(value)
+          : value;
+    }
+
+    static String unknownFlagMessage(String key, String displayName) {
+      List<String> known = new ArrayList<>();
+      for (Flag flag : Flag.values()) {
+        known.add(flag.key());
+      }
+      UnsupportedFlags.keys().forEach(known::add);
+      return NearestName.of(key, known)
+          .map(near -> "%s is not known; did you mean --%s?".formatted(displayName, near))
+          .orElse("%s is not known; --help lists every flag.".formatted(displayName));
+    }
+  }
+}

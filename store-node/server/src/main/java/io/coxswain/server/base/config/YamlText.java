@@ -1,0 +1,124 @@
+package io.coxswain.server.base.config;
+
+import com.google.common.collect.Streams;
+import io.coxswain.server.base.config.YamlValue.Scalar;
+import io.coxswain.server.base.config.YamlValue.Section;
+import io.coxswain.server.base.config.YamlValue.Sequence;
+import java.io.StringReader;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/// Reads YAML with its aliases (`*a`) and merge keys (`<<`).
+final class YamlText {
+  private static final int VALUES_MAX = 10_000;
+  private static final int CHARS_MAX = 1 << 20;
+  private static final int DEPTH_MAX = 100;
+
+  // These count the document with its aliases expanded.
+  private int values;
+  private long chars;
+  private int depth;
+
+  private YamlText() {}
+
+  /// The first document; an empty section if there is none.
+  ///
+  /// @throws IllegalArgumentException if it is malformed or too large, with the reason
+  static YamlValue parse(String text) {
+    try {
+      // The nodes of a dense file take several hundred times its size, so count before building
+      // them.
+      Iterable<Event> events = new Yaml().parse(new StringReader(text));
+      requireAtMost(
+          Streams.stream(events)
+              .takeWhile(event -> !event.is(Event.ID.DocumentEnd))
+              .limit(2L * VALUES_MAX + 3)
+              .filter(NodeEvent.class::isInstance)
+              .count(),
+          VALUES_MAX,
+          "values");
+      Iterator<Node> documents = new Yaml().composeAll(new StringReader(text)).iterator();
+      return documents.hasNext() ? new YamlText().value(documents.next()) : Section.EMPTY;
+    } catch (MarkedYAMLException malformed) {
+      throw new IllegalArgumentException(
+          "%s in line %d"
+              .formatted(malformed.getProblem(), malformed.getProblemMark().getLine() + 1),
+          malformed);
+    } catch (YAMLException malformed) {
+      throw new IllegalArgumentException(malformed.getMessage(), malformed);
+    }
+  }
+
+  private static void requireAtMost(long count, int max, String unit) {
+    if (count > max) {
+      throw new YAMLException(
+          "it has more than %d %s, counting every use of an alias; remove unused settings and aliases"
+              .formatted(max, unit));
+    }
+  }
+
+  private YamlValue value(Node node) {
+    chars += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+    requireAtMost(chars, CHARS_MAX, "characters");
+    requireAtMost(++values, VALUES_MAX, "values");
+    requireAtMost(++depth, DEPTH_MAX, "levels of nesting");
+    YamlValue value = expand(node);
+    depth--;
+    return value;
+  }
+
+  private YamlValue expand(Node node) {
+    if (node.isTwoStepsConstruction()) {
+      throw new YAMLException("a section contains itself");
+    }
+    return switch (node) {
+      case ScalarNode scalar ->
+          scalar.getTag().equals(Tag.NULL)
+              ? new Scalar("", true)
+              : new Scalar(scalar.getValue(), scalar.isPlain());
+      case SequenceNode sequence ->
+          new Sequence(sequence.getValue().stream().map(this::value).toList());
+      case MappingNode section -> section(section);
+      default -> throw new YAMLException("a value has an unsupported type");
+    };
+  }
+
+  /// The last occurrence of a key wins, and a section's own keys override merged ones.
+  private Section section(MappingNode node) {
+    Map<String, YamlValue> merged = new LinkedHashMap<>();
+    Map<String, YamlValue> own = new LinkedHashMap<>();
+    for (NodeTuple entry : node.getValue()) {
+      if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
+        merge(value(entry.getValueNode()), merged);
+      } else {
+        own.put(value(entry.getKeyNode()).text(), value(entry.getValueNode()));
+      }
+    }
+    merged.putAll(own);
+    return new Section(merged);
+  }
+
+  /// If several merged sections have the same key, the first one wins.
+  private static void merge(YamlValue named, Map<String, YamlValue> into) {
+    List<YamlValue> sections = named instanceof Sequence several ? several.items() : List.of(named);
+    for (YamlValue each : sections) {
+      if (!(each instanceof Section section)) {
+        throw new YAMLException("the merge key << accepts only sections");
+      }
+      section.values().forEach(into::putIfAbsent);
+    }
+  }
+}

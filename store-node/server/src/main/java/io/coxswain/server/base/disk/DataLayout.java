@@ -1,0 +1,59 @@
+package io.coxswain.server.base.disk;
+
+/// Layout of the data directory. The names on disk never change: members are upgraded in place.
+///
+/// ```
+/// restoring/                exists while `member` is restored from a snapshot file
+/// staged/NAME/              a restored data directory that waits for --take-staged
+/// staging/LOCK              held while a restore is staged or activated
+/// replaced/NAME/            the data directory that a staged restore replaced; never removed
+/// proxy                     stops etcd from starting while its files are replaced
+/// pairing                   names the --wal-dir, which then holds wal* and reserve instead of `member`
+/// mounts                    the parts of `member` that were mount points or links at the last start
+/// member/
+///   owner, wal/owner        equal IDs prove that the WAL belongs to this state
+///   damaged                 marks the state store as corrupt
+///   format                  the data format; absent in formats 1 and 2
+///   wal/                    the WAL, in etcd's format
+///   wal.recovering/         the new WAL while a quorum recovery writes it
+///   wal.recovered/          the complete new WAL, before it is renamed to wal/
+///   wal.before-recovery/    the WAL that the quorum recovery replaced
+///   state/CURRENT           names the sibling directory that holds the state
+///   incoming/, outgoing/    snapshots in transit; emptied at each start
+///   reserve                 disk space reserved for the WAL
+///   applying                names a large entry while it is applied
+///   boot-counter            how often this member has started
+///   birth-mark, births      this data directory's ID until a WAL exists; other members' IDs
+///   converted, snap         mark data converted from etcd, and stop etcd from starting
+///   reverted                marks that this directory lost entries that peers know it had
+///   recovered               marks that a quorum recovery ran on this member
+///   space, disk-was-full    quota and compaction set at run time; cause of the NOSPACE alarm
+/// ```
+public final class DataLayout {
+  public static final String RESTORING = "restoring";
+  public static final String STAGED = "staged";
+  public static final String STAGING_LOCK = "staging";
+  public static final String REPLACED = "replaced";
+  public static final String MEMBER = "member";
+  public static final String FORMAT_FILE = "format";
+  public static final String OWNER_FILE = "owner";
+  public static final String WAL = MEMBER + "/wal";
+  public static final String WAL_RECOVERING = WAL + ".recovering";
+  public static final String WAL_RECOVERED = WAL + ".recovered";
+  public static final String WAL_BEFORE_RECOVERY = WAL + ".before-recovery";
+  public static final String STATE = MEMBER + "/state";
+  public static final String INCOMING = MEMBER + "/incoming";
+  public static final String OUTGOING = MEMBER + "/outgoing";
+  static final String RESERVE = MEMBER + "/reserve";
+
+  /// etcd refuses to start if its data directory contains an entry with this name.
+  public static final String ETCD_FENCE = "proxy";
+
+  /// etcd's snapshot directory. After a conversion ([#CONVERTED]) it is a file that blocks etcd.
+  public static final String ETCD_SNAP = MEMBER + "/snap";
+
+  public static final String ETCD_DATABASE = ETCD_SNAP + "/db";
+  public static final String CONVERTED = MEMBER + "/converted";
+
+  private DataLayout() {}
+}

@@ -1,0 +1,56 @@
+package io.coxswain.server.base.fault;
+
+import io.coxswain.api.error.WireError;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Fails a request with one of etcd's errors. It is an expected result, so it has no stack trace.
+public final class RequestFailed extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final WireError error;
+  private final String text;
+
+  public RequestFailed(WireError error) {
+    this(error, error.text());
+  }
+
+  private RequestFailed(WireError error, String text) {
+    super(text, null, false, false);
+    this.error = error;
+    this.text = text;
+  }
+
+  /// Throws `error` if the condition is true.
+  public static void rejectIf(boolean condition, WireError error) {
+    if (condition) {
+      throw new RequestFailed(error);
+    }
+  }
+
+  /// Creates a rejection that etcd has no error for, from the closest etcd error followed by advice
+  /// to the client.
+  public static RequestFailed withAdvice(WireError closest, String advice) {
+    return new RequestFailed(closest, closest.text() + ": " + advice);
+  }
+
+  /// Starts an operation. A rejection that `start` throws becomes a failed future, like one that comes later.
+  public static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> start) {
+    try {
+      return start.get();
+    } catch (RequestFailed | StatusRuntimeException rejected) {
+      return CompletableFuture.failedFuture(rejected);
+    }
+  }
+
+  /// Returns the gRPC status for the client.
+  public Status status() {
+    return error.status().withDescription(text);
+  }
+
+  public WireError error() {
+    return error;
+  }
+}

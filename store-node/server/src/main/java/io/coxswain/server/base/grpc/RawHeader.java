@@ -1,0 +1,28 @@
+package io.coxswain.server.base.grpc;
+
+import io.grpc.InternalMetadata;
+import io.grpc.Metadata;
+
+/// Reads a text header as the bytes that the client sent. gRPC's public API decodes them as ASCII.
+public final class RawHeader {
+  /// etcd's Go client sends it with every call.
+  public static final Metadata.Key<byte[]> CLIENT_API_VERSION = named("client-api-version");
+
+  private RawHeader() {}
+
+  public static Metadata.Key<byte[]> named(String name) {
+    return InternalMetadata.keyOf(name, new Unchanged());
+  }
+
+  private static final class Unchanged implements InternalMetadata.TrustedAsciiMarshaller<byte[]> {
+    @Override
+    public byte[] toAsciiString(byte[] value) {
+      return value;
+    }
+
+    @Override
+    public byte[] parseAsciiString(byte[] serialized) {
+      return serialized;
+    }
+  }
+}

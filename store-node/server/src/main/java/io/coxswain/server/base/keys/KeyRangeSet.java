@@ -1,0 +1,70 @@
+package io.coxswain.server.base.keys;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Optional;
+
+/// A set of keys made of ranges. Ranges that touch are merged, so several together can cover a range that none covers alone.
+///
+/// Threads may share a set that no longer changes.
+public final class KeyRangeSet {
+  private final RangeSet<Key> ranges = TreeRangeSet.create();
+
+  private record Key(ByteString bytes) implements Comparable<Key> {
+    @Override
+    public int compareTo(Key other) {
+      return KeyRange.BYTEWISE.compare(bytes, other.bytes);
+    }
+  }
+
+  /// Adds the keys of a range. A range that ends at or before its first key adds none.
+  public void add(KeyRange range) {
+    if (!range.isEmpty()) {
+      ranges.add(bounds(range));
+    }
+  }
+
+  public void addAll(KeyRangeSet other) {
+    ranges.addAll(other.ranges);
+  }
+
+  public boolean contains(ByteString key) {
+    return ranges.contains(new Key(key));
+  }
+
+  /// The merged range that holds a key, or empty if the key is not in the set.
+  public Optional<KeyRange> rangeContaining(ByteString key) {
+    return Optional.ofNullable(ranges.rangeContaining(new Key(key))).map(KeyRangeSet::keysOf);
+  }
+
+  /// Whether the set holds every key of a range. For an empty range it must hold the first key.
+  public boolean covers(KeyRange range) {
+    return range.isEmpty() ? contains(range.from()) : ranges.encloses(bounds(range));
+  }
+
+  /// The parts of this set that lie in a range, which must not be empty. They do not overlap.
+  public List<KeyRange> within(KeyRange range) {
+    return ranges.subRangeSet(bounds(range)).asRanges().stream().map(KeyRangeSet::keysOf).toList();
+  }
+
+  /// The number of ranges after merging.
+  public int size() {
+    return ranges.asRanges().size();
+  }
+
+  private static KeyRange keysOf(Range<Key> range) {
+    return new KeyRange(
+        range.lowerEndpoint().bytes(),
+        range.hasUpperBound() ? Optional.of(range.upperEndpoint().bytes()) : Optional.empty());
+  }
+
+  private static Range<Key> bounds(KeyRange range) {
+    Key from = new Key(range.from());
+    return range.to().isPresent()
+        ? Range.closedOpen(from, new Key(range.to().get()))
+        : Range.atLeast(from);
+  }
+}

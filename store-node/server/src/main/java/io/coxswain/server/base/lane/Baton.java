@@ -1,0 +1,94 @@
+package io.coxswain.server.base.lane;
+
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The right to run a lane's turns. It is held by the lane's own thread or, while that sleeps, by a
+/// guest: a thread that offers an event. There is one holder at a time, and each holder's writes
+/// are visible to the next.
+///
+/// | From | Call | To |
+/// |---|---|---|
+/// | `THREAD` | [#idle()] | `NOBODY` |
+/// | `NOBODY` | [#wake()], [#reclaim()] | `THREAD` |
+/// | `NOBODY` | [#reserve()] | `PROMISED` |
+/// | `NOBODY` | [#tryAcquire()] | `GUEST` |
+/// | `PROMISED` | [#claimReserved()], [#tryAcquire()] | `GUEST` |
+/// | `PROMISED` | [#reclaim()] | `THREAD` |
+/// | `GUEST` | [#release()] | `NOBODY` |
+/// | `GUEST` | [#reclaim()] | `GUEST_WITH_THREAD_WAITING` |
+/// | `GUEST_WITH_THREAD_WAITING` | [#release()] | `THREAD` |
+///
+/// A reservation (`PROMISED`) is not exclusive. A thread with an urgent event, or the lane's thread
+/// at its deadline, can take the baton first.
+final class Baton {
+  private enum Holder {
+    THREAD,
+    NOBODY,
+    PROMISED,
+    GUEST,
+    GUEST_WITH_THREAD_WAITING
+  }
+
+  private final AtomicReference<Holder> holder = new AtomicReference<>(Holder.THREAD);
+
+  /// Releases the baton before the lane's thread sleeps.
+  void idle() {
+    holder.set(Holder.NOBODY);
+  }
+
+  /// Acquires the baton for the lane's thread.
+  ///
+  /// @return false if a guest is running a turn. The guest wakes the thread when it finishes.
+  boolean reclaim() {
+    while (true) {
+      switch (holder.get()) {
+        case THREAD -> {
+          return true;
+        }
+        case NOBODY -> transition(Holder.NOBODY, Holder.THREAD);
+        case PROMISED -> transition(Holder.PROMISED, Holder.THREAD);
+        case GUEST -> transition(Holder.GUEST, Holder.GUEST_WITH_THREAD_WAITING);
+        case GUEST_WITH_THREAD_WAITING -> {
+          return false;
+        }
+      }
+    }
+  }
+
+  /// Gives a free baton to the sleeping thread. If this returns true, the caller must wake the
+  /// thread.
+  boolean wake() {
+    return transition(Holder.NOBODY, Holder.THREAD);
+  }
+
+  /// Reserves a free baton for the caller, which must call [#claimReserved()] soon. Until then, other
+  /// producers only need to queue their ordinary events.
+  boolean reserve() {
+    return transition(Holder.NOBODY, Holder.PROMISED);
+  }
+
+  /// Acquires a reserved baton as a guest. Returns false if another thread took it first.
+  boolean claimReserved() {
+    return transition(Holder.PROMISED, Holder.GUEST);
+  }
+
+  /// Acquires the baton as a guest. Returns false if another thread is running the lane.
+  boolean tryAcquire() {
+    return transition(Holder.NOBODY, Holder.GUEST) || claimReserved();
+  }
+
+  /// Releases the baton after a guest's turn.
+  ///
+  /// @return true if the baton went to the lane's waiting thread, which the caller must wake
+  boolean release() {
+    if (transition(Holder.GUEST, Holder.NOBODY)) {
+      return false;
+    }
+    holder.set(Holder.THREAD);
+    return true;
+  }
+
+  private boolean transition(Holder from, Holder to) {
+    return holder.get() == from && holder.compareAndSet(from, to);
+  }
+}

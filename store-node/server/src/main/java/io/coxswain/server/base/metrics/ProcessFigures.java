@@ -1,0 +1,93 @@
+package io.coxswain.server.base.metrics;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.function.Supplier;
+
+/// Exports the `process_*` and `os_fd_*` metrics that etcd has, from the JVM and, on Linux, from
+/// `/proc/self`. A metric that the system does not provide is omitted.
+final class ProcessFigures {
+  private static final Path STATUS = Path.of("/proc/self/status");
+  private static final Path LIMITS = Path.of("/proc/self/limits");
+  private static final Path NETWORK = Path.of("/proc/self/net/netstat");
+  private static final String ADDRESS_SPACE = "Max address space";
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double MILLIS_PER_SECOND = 1e3;
+  private static final double BYTES_PER_KIB = 1024;
+
+  void bindTo(Metrics metrics) {
+    var runtime = ManagementFactory.getRuntimeMXBean();
+    metrics.registerCallback(
+        Metric.PROCESS_START, () -> runtime.getStartTime() / MILLIS_PER_SECOND);
+    if (ManagementFactory.getOperatingSystemMXBean()
+        instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
+      metrics.registerCallback(
+          Metric.PROCESS_CPU, () -> Math.max(0, unix.getProcessCpuTime()) / NANOS_PER_SECOND);
+      metrics.registerCallback(Metric.PROCESS_FDS, unix::getOpenFileDescriptorCount);
+      metrics.registerCallback(Metric.PROCESS_FDS_MAX, unix::getMaxFileDescriptorCount);
+      metrics.registerCallback(Metric.FDS_USED, unix::getOpenFileDescriptorCount);
+      metrics.registerCallback(Metric.FDS_LIMIT, unix::getMaxFileDescriptorCount);
+    }
+    bindIfAvailable(metrics, Metric.PROCESS_VIRTUAL_MAX, ProcessFigures::addressSpaceMax);
+    bindIfAvailable(metrics, Metric.PROCESS_RECEIVED, () -> octets("InOctets"));
+    bindIfAvailable(metrics, Metric.PROCESS_SENT, () -> octets("OutOctets"));
+    bindKib(metrics, Metric.PROCESS_RESIDENT, "VmRSS:");
+    bindKib(metrics, Metric.PROCESS_VIRTUAL, "VmSize:");
+  }
+
+  private static void bindKib(Metrics metrics, Metric metric, String field) {
+    bindIfAvailable(metrics, metric, () -> bytesOf(field));
+  }
+
+  private static void bindIfAvailable(
+      Metrics metrics, Metric metric, Supplier<OptionalDouble> source) {
+    if (source.get().isPresent()) {
+      metrics.registerCallback(metric, () -> source.get().orElse(Double.NaN));
+    }
+  }
+
+  /// Returns the soft limit on the address space. As in the Go client, "unlimited" is 2^64.
+  private static OptionalDouble addressSpaceMax() {
+    try (var lines = Files.lines(LIMITS)) {
+      return lines
+          .filter(line -> line.startsWith(ADDRESS_SPACE))
+          .map(line -> line.substring(ADDRESS_SPACE.length()).strip().split("\\s+", 2)[0])
+          .mapToDouble(limit -> limit.equals("unlimited") ? 0x1p64 : Double.parseDouble(limit))
+          .findFirst();
+    } catch (IOException _) {
+      return OptionalDouble.empty();
+    }
+  }
+
+  /// Reads a column of the two `IpExt` lines, which hold the column names and the values.
+  private static OptionalDouble octets(String column) {
+    try (var lines = Files.lines(NETWORK)) {
+      List<List<String>> table =
+          lines
+              .filter(line -> line.startsWith("IpExt:"))
+              .map(line -> List.of(line.split(" ", -1)))
+              .toList();
+      int at = table.size() == 2 ? table.getFirst().indexOf(column) : -1;
+      return at < 0
+          ? OptionalDouble.empty()
+          : OptionalDouble.of(Double.parseDouble(table.getLast().get(at)));
+    } catch (IOException _) {
+      return OptionalDouble.empty();
+    }
+  }
+
+  private static OptionalDouble bytesOf(String field) {
+    try (var lines = Files.lines(STATUS)) {
+      return lines
+          .filter(line -> line.startsWith(field))
+          .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")) * BYTES_PER_KIB)
+          .findFirst();
+    } catch (IOException _) {
+      return OptionalDouble.empty();
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.coxswain.server.base.tls;
+
+import io.coxswain.certificates.HostNames;
+import io.coxswain.server.base.config.TlsSettings;
+import io.coxswain.server.base.tls.HandshakeFailure.Kind;
+import io.coxswain.server.base.tls.HandshakeFailure.Rejection;
+import io.coxswain.server.base.tls.RejectionCauses.Usage;
+import io.coxswain.server.base.world.Clock;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/// Verifies the other side's certificate: its chain as the JDK does, then revocation and allowed names as etcd does, for incoming and outgoing
+/// connections (`client/pkg/transport/listener.go`). Every change of a file makes new contexts, so no earlier session is resumed.
+final class CertificateVerifier extends X509ExtendedTrustManager {
+  private final TlsSide side;
+  private final TlsSettings settings;
+  private final Authorities authorities;
+  private final Optional<X509ExtendedTrustManager> jdk;
+  private final Optional<X509CRL> revoked;
+  private final Clock clock;
+  private final Consumer<X509Certificate> onVerified;
+
+  private interface Check {
+    void run(X509ExtendedTrustManager jdk) throws CertificateException;
+  }
+
+  CertificateVerifier(
+      TlsSide side,
+      TlsSettings settings,
+      Authorities authorities,
+      Optional<X509CRL> revoked,
+      Clock clock,
+      Consumer<X509Certificate> onVerified)
+      throws GeneralSecurityException, IOException {
+    this.side = side;
+    this.settings = settings;
+    this.authorities = authorities;
+    this.jdk = authorities.trustManager();
+    this.revoked = revoked;
+    this.clock = clock;
+    this.onVerified = onVerified;
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+      throws CertificateException {
+    // With the engine, the JDK would limit the signatures of CAs to those that BoringSSL offers.
+    verify(causes(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(chain, authType));
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+      throws CertificateException {
+    RejectionCauses causes = causes(chain, Usage.SERVER);
+    verify(
+        causes,
+        jdk -> {
+          try {
+            jdk.checkServerTrusted(chain, authType, engine);
+          } catch (CertificateException _) {
+            // With the engine, the JDK also checks the host name, and limits the signatures of CAs
+            // to those that BoringSSL offers.
+            jdk.checkServerTrusted(chain, authType);
+            if (!HostNames.coversHost(chain[0], engine.getPeerHost())) {
+              throw new Rejection(causes.wrongName(engine.getPeerHost()));
+            }
+          }
+        });
+  }
+
+  private RejectionCauses causes(X509Certificate[] chain, Usage usage) {
+    return new RejectionCauses(
+        side, authorities, List.of(chain), usage, Instant.ofEpochMilli(clock.wallMillis()));
+  }
+
+  private void verify(RejectionCauses causes, Check check) throws CertificateException {
+    // Self-signed certificates have no common CA, so they cannot be verified.
+    if (settings.selfSigned().isPresent()) {
+      return;
+    }
+    try {
+      check.run(jdk.orElseThrow(() -> new CertificateException("no trusted CA is valid")));
+    } catch (Rejection explained) {
+      throw explained;
+    } catch (CertificateException rejected) {
+      throw new Rejection(causes.explain(rejected), rejected);
+    }
+    IssuerRules.check(causes);
+    requireNotRevoked(causes);
+    requireAllowedName(causes);
+    onVerified.accept(causes.chain().getFirst());
+  }
+
+  /// Like etcd, matches only serial numbers and ignores who signed the revocation list.
+  private void requireNotRevoked(RejectionCauses causes) throws Rejection {
+    for (X509Certificate certificate : causes.chain()) {
+      if (revoked.map(X509CRL::getRevokedCertificates).stream()
+          .flatMap(entries -> entries.stream())
+          .anyMatch(entry -> entry.getSerialNumber().equals(certificate.getSerialNumber()))) {
+        throw new Rejection(
+            causes.failure(
+                Kind.REVOKED,
+                "the certificate %x is revoked in %s"
+                    .formatted(certificate.getSerialNumber(), side.crlFlag()),
+                "issue a new one"));
+      }
+    }
+  }
+
+  private void requireAllowedName(RejectionCauses causes) throws Rejection {
+    X509Certificate leaf = causes.chain().getFirst();
+    List<String> names = settings.allowedNames();
+    if (!names.isEmpty()
+        && names.stream()
+            .noneMatch(name -> HostNames.covers(leaf, name) || HostNames.coversHost(leaf, name))) {
+      throw new Rejection(
+          causes.failure(
+              Kind.NOT_ALLOWED,
+              "the certificate has none of the names %s; its SANs are %s"
+                  .formatted(names, HostNames.all(leaf)),
+              "issue it for one of them, or change " + side.allowedNamesFlag()));
+    }
+    List<String> commonNames = settings.allowedCommonNames();
+    if (!commonNames.isEmpty() && CommonName.of(leaf).filter(commonNames::contains).isEmpty()) {
+      throw new Rejection(
+          causes.failure(
+              Kind.NOT_ALLOWED,
+              "the certificate has none of the common names " + commonNames,
+              "issue it for one of them, or change --peer-cert-allowed-cn"));
+    }
+  }
+
+  /// Includes invalid CAs, so that their clients present a certificate and the log can name the cause.
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return Stream.concat(authorities.valid().stream(), authorities.invalid().stream())
+        .toArray(X509Certificate[]::new);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+      throws CertificateException {
+    throw needsEngine();
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+      throws CertificateException {
+    throw needsEngine();
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String authType)
+      throws CertificateException {
+    throw needsEngine();
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String authType)
+      throws CertificateException {
+    throw needsEngine();
+  }
+
+  private static CertificateException needsEngine() {
+    return new CertificateException("certificates are verified only for an SSLEngine");
+  }
+}

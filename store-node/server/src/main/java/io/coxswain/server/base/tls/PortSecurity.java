@@ -1,0 +1,52 @@
+package io.coxswain.server.base.tls;
+
+import io.coxswain.server.base.platform.OwnProcessFilter;
+import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.SslContext;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Whether a listen address accepts TLS, plaintext or both. It accepts both if it appears in an
+/// http URL and in an https URL.
+///
+/// @param tls the TLS contexts, or empty to disable TLS
+/// @param plain whether plaintext connections are served
+/// @param ownProcessOnly whether connections from other processes are closed unread
+public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean ownProcessOnly) {
+  /// Plaintext only.
+  public static final PortSecurity NONE = new PortSecurity(Optional.empty(), true);
+
+  public PortSecurity(Optional<TlsContexts> tls, boolean plain) {
+    this(tls, plain, false);
+  }
+
+  public PortSecurity withOwnProcessOnly(boolean only) {
+    return new PortSecurity(tls, plain, only);
+  }
+
+  /// Returns the first handler for a new connection.
+  ///
+  /// @param next takes over once the TLS handshake is complete or plaintext is accepted
+  public ChannelHandler firstHandler(ChannelHandler next) {
+    return firstHandler(next, NettyContexts::serverContext);
+  }
+
+  /// As [#firstHandler(ChannelHandler)], for a port that speaks only HTTP/1.1.
+  public ChannelHandler firstHttp1Handler(ChannelHandler next) {
+    return firstHandler(next, NettyContexts::http1ServerContext);
+  }
+
+  private ChannelHandler firstHandler(
+      ChannelHandler next, Function<NettyContexts, SslContext> protocols) {
+    ChannelHandler first =
+        tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, protocols, next))
+            .orElse(next);
+    return ownProcessOnly ? new OwnProcessFilter(first) : first;
+  }
+
+  /// Describes the accepted protocols for logs.
+  @Override
+  public String toString() {
+    return tls.isEmpty() ? "plain" : plain ? "TLS and plain" : "TLS";
+  }
+}

@@ -1,0 +1,50 @@
+package io.coxswain.server.base.tls;
+
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.RecentKeys;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslProvider;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+
+/// Chooses the TLS implementation for a connection. Thread-safe.
+///
+/// BoringSSL uses a quarter less CPU per call, but only the JDK accepts P-521 and Ed25519 keys. A
+/// client's key type is unknown when the choice is made, so a host whose handshake may have failed
+/// because of it gets the JDK for a while. Once such a key has been verified, all connections use
+/// the JDK.
+final class ProviderChoice {
+  private static final int HOSTS_MAX = 256;
+
+  /// How long a failed host gets the JDK. It exceeds gRPC's maximum reconnect backoff.
+  private static final Duration REMEMBERED = Duration.ofMinutes(5);
+
+  private final RecentKeys failedHosts;
+  private volatile boolean keySeen;
+
+  ProviderChoice(Clock clock) {
+    this.failedHosts = new RecentKeys(clock, REMEMBERED, HOSTS_MAX);
+  }
+
+  SslProvider forOutgoing(Material material) {
+    return OpenSsl.isAvailable() && !keySeen && !material.needsJdk()
+        ? SslProvider.OPENSSL
+        : SslProvider.JDK;
+  }
+
+  SslProvider forIncoming(Material material, String host) {
+    return failedHosts.contains(host) ? SslProvider.JDK : forOutgoing(material);
+  }
+
+  void onHandshakeFailed(String host, HandshakeFailure failure) {
+    if (failure.suggestsOtherKeyType()) {
+      var _ = failedHosts.add(host);
+    }
+  }
+
+  void onVerified(X509Certificate leaf) {
+    if (KeyType.needsJdk(leaf)) {
+      keySeen = true;
+    }
+  }
+}

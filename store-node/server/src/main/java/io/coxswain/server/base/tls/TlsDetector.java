@@ -1,0 +1,138 @@
+package io.coxswain.server.base.tls;
+
+import com.google.common.net.HostAndPort;
+import io.coxswain.server.base.grpc.NegotiationEvent;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/// The first handler of a new connection. It starts TLS if the first byte is that of a ClientHello.
+/// It closes plaintext connections unless they are allowed, and connections that send nothing.
+public final class TlsDetector extends ByteToMessageDecoder {
+  private static final byte HANDSHAKE = 0x16;
+
+  /// etcd's handshake timeout, which keeps a stalled client from holding a connection.
+  private static final long HANDSHAKE_MILLIS_MAX = 10_000;
+
+  private final TlsContexts contexts;
+  private final boolean allowPlaintext;
+  private final Function<NettyContexts, SslContext> protocols;
+  private final ChannelHandler next;
+
+  private @Nullable Future<?> timeoutTask;
+
+  /// Holds back gRPC's protocol negotiation event until `next` is installed.
+  private final NegotiationEvent negotiation = new NegotiationEvent();
+
+  /// @param allowPlaintext whether plaintext is allowed, because the address is also in an http URL
+  /// @param protocols selects the context whose ALPN protocols `next` supports
+  /// @param next takes over once the TLS handshake is complete or plaintext is accepted
+  TlsDetector(
+      TlsContexts contexts,
+      boolean allowPlaintext,
+      Function<NettyContexts, SslContext> protocols,
+      ChannelHandler next) {
+    this.protocols = protocols;
+    this.contexts = contexts;
+    this.allowPlaintext = allowPlaintext;
+    this.next = next;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    timeoutTask =
+        context
+            .executor()
+            .schedule(
+                () -> {
+                  var _ = context.close();
+                },
+                HANDSHAKE_MILLIS_MAX,
+                TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  protected void handlerRemoved0(ChannelHandlerContext context) {
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    negotiation.holdOrPass(context, event);
+  }
+
+  /// Adds the next handler before removing this one, because the removal replays the buffered bytes
+  /// to it.
+  @Override
+  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    if (in.getByte(in.readerIndex()) == HANDSHAKE) {
+      SslHandler tls =
+          protocols.apply(contexts.incoming(hostOf(context))).newHandler(context.alloc());
+      tls.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
+      context.pipeline().addAfter(context.name(), null, new Handshake());
+      context.pipeline().addAfter(context.name(), null, tls);
+    } else if (allowPlaintext) {
+      contexts.plaintextCallers().track(context.channel());
+      context.pipeline().addAfter(context.name(), null, next);
+      negotiation.fire(context);
+    } else {
+      in.skipBytes(in.readableBytes());
+      contexts.reportPlaintextRejected(hostOf(context), addressOf(context));
+      var _ = context.close();
+      return;
+    }
+    context.pipeline().remove(this);
+  }
+
+  /// All clients of a unix socket count as one host.
+  private static String hostOf(ChannelHandlerContext context) {
+    return context.channel().remoteAddress() instanceof InetSocketAddress remote
+        ? remote.getHostString()
+        : "unix";
+  }
+
+  private static String addressOf(ChannelHandlerContext context) {
+    return context.channel().remoteAddress() instanceof InetSocketAddress remote
+        ? HostAndPort.fromParts(remote.getHostString(), remote.getPort()).toString()
+        : "unix";
+  }
+
+  /// Waits for the end of the handshake.
+  private final class Handshake extends ChannelInboundHandlerAdapter {
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      if (event instanceof SslHandshakeCompletionEvent end) {
+        if (end.isSuccess()) {
+          SSLSession session = context.pipeline().get(SslHandler.class).engine().getSession();
+          context.pipeline().replace(this, null, next);
+          negotiation.fireSecured(context, session);
+        } else {
+          contexts.reportIncomingFailure(hostOf(context), addressOf(context), end.cause());
+          var _ = context.close();
+        }
+      } else {
+        context.fireUserEventTriggered(event);
+      }
+    }
+
+    /// Closes the connection. The client learns of a failed handshake from the TLS alert.
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+      var _ = context.close();
+    }
+  }
+}

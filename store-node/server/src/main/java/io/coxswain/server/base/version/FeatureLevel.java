@@ -1,0 +1,86 @@
+package io.coxswain.server.base.version;
+
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// The feature levels that this version supports, each with the data format that it writes.
+public enum FeatureLevel {
+  /// Releases 0.1 and 0.2, which record neither a level nor a format.
+  ONE(1, 2),
+  /// Release 0.3, which adds the stored feature level and the cluster's incarnation ID.
+  TWO(2, 3),
+  /// Release 0.4: a quorum recovery starts a new incarnation.
+  THREE(3, 4);
+
+  public static final FeatureLevel LOWEST = ONE;
+  public static final FeatureLevel HIGHEST = THREE;
+
+  private final int number;
+  private final int format;
+
+  FeatureLevel(int number, int format) {
+    this.number = number;
+    this.format = format;
+  }
+
+  public int number() {
+    return number;
+  }
+
+  /// The format of data directories, snapshots and backups at this level.
+  public int format() {
+    return format;
+  }
+
+  public boolean isBelow(FeatureLevel other) {
+    return number < other.number;
+  }
+
+  /// The level that an unsigned protobuf field stands for. Releases without levels leave the field at 0.
+  public static long numberOf(int field) {
+    return Math.max(Integer.toUnsignedLong(field), LOWEST.number);
+  }
+
+  /// The level of a protobuf field; empty if this version does not support it.
+  public static Optional<FeatureLevel> find(int field) {
+    return Arrays.stream(values()).filter(level -> level.number == numberOf(field)).findFirst();
+  }
+
+  /// The level of a protobuf field in stored data.
+  ///
+  /// @param source the subject of the error message
+  /// @throws StoreFault `FORMAT_TOO_NEW` if this version does not support it
+  public static FeatureLevel require(int field, String source) {
+    return find(field)
+        .orElseThrow(() ->
+            tooNew(
+                source,
+                "it has feature level %d, and this version supports at most %d"
+                    .formatted(numberOf(field), HIGHEST.number)));
+  }
+
+  /// The lowest level that reads a format.
+  ///
+  /// @param source the subject of the error message
+  /// @throws StoreFault `FORMAT_TOO_NEW` if this version does not read it
+  public static FeatureLevel requireFormat(int format, String source) {
+    return Arrays.stream(values())
+        .filter(level -> level.format >= format)
+        .findFirst()
+        .orElseThrow(() ->
+            tooNew(
+                source,
+                "it has data format %d, and this version reads at most format %d"
+                    .formatted(format, HIGHEST.format)));
+  }
+
+  private static StoreFault tooNew(String source, String reason) {
+    return new StoreFault(
+        FaultCode.FORMAT_TOO_NEW,
+        source + " needs a newer version of Coxswain",
+        reason,
+        "The data is intact; do not delete it. Run the version that wrote it, or a later one.");
+  }
+}

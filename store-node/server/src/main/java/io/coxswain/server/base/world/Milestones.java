@@ -1,0 +1,29 @@
+package io.coxswain.server.base.world;
+
+/// Counts the work of a long operation, and says when to log its progress. A short operation reaches no milestone. Not thread-safe.
+public final class Milestones {
+  private final long step;
+  private long done;
+
+  private Milestones(long step) {
+    this.step = step;
+  }
+
+  public static Milestones ofBytes() {
+    return new Milestones(256L << 20);
+  }
+
+  public static Milestones ofRecords() {
+    return new Milestones(1_000_000);
+  }
+
+  /// Adds work, and returns whether it has reached another milestone.
+  public boolean advance(long amount) {
+    done += amount;
+    return done / step > (done - amount) / step;
+  }
+
+  public long done() {
+    return done;
+  }
+}

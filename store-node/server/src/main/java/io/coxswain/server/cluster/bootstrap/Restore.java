@@ -1,0 +1,254 @@
+package io.coxswain.server.cluster.bootstrap;
+
+import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.api.standby.StandbyState;
+import io.coxswain.raft.ConfChange;
+import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.base.config.InitialCluster;
+import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.config.RestoreConfig;
+import io.coxswain.server.base.config.RestoreConfig.Follows;
+import io.coxswain.server.base.disk.DataLayout;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.base.version.FormatFile;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.cluster.backup.SnapshotFile;
+import io.coxswain.server.cluster.backup.SnapshotImport;
+import io.coxswain.server.cluster.state.StateDirectory;
+import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.statemachine.apply.AppliedMetadata;
+import io.coxswain.server.statemachine.apply.ImportGate;
+import io.coxswain.server.statemachine.apply.MetadataRecords;
+import io.coxswain.server.statemachine.apply.ReplayStarts;
+import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.StandbyGate;
+import io.coxswain.server.statemachine.auth.StoredAuth;
+import io.coxswain.server.statemachine.membership.MemberList;
+import io.coxswain.server.storage.mvcc.TenantAccounts;
+import io.coxswain.server.storage.wal.LogIdentity;
+import io.coxswain.server.storage.wal.LogSnapshot;
+import io.coxswain.server.storage.wal.WriteAheadLog;
+import java.io.IOException;
+import java.util.List;
+
+/// Creates an initial member's data directory from a snapshot file. The entries that add the
+/// initial members are already applied to the state, and the WAL starts after them. So a member
+/// that joins later receives a snapshot.
+///
+/// The cluster and member IDs also depend on the file's hash and the restore options. So a member
+/// of the old cluster, a member with an empty directory, and a member restored from another file
+/// all get different cluster IDs. In etcd, they would share a log but have different data.
+public final class Restore {
+  private final Disk disk;
+  private final StateStore.Opener stores;
+  private final MemoryPlan memory;
+  private final Timing configured;
+
+  /// The restored member's identity and a summary of its data.
+  ///
+  /// @param locked the users who have lost their roles
+  public record Restored(
+      LogIdentity identity, SnapshotImport.Summary content, List<String> locked) {}
+
+  /// Opens a snapshot.
+  public interface Source {
+    SnapshotFile open() throws IOException;
+  }
+
+  /// The snapshot to restore and the member to create. [RestoreConfig] explains the options.
+  ///
+  /// @param name this member's name in `cluster`
+  public record Request(
+      String name,
+      InitialCluster cluster,
+      String token,
+      Source source,
+      long bumpRevision,
+      RestoreConfig.Users users,
+      Follows follows) {
+    public static Request of(Disk.File file, RestoreConfig config) {
+      NodeConfig.Bootstrap bootstrap = config.member().bootstrap();
+      return new Request(
+          config.member().name(),
+          bootstrap.cluster(),
+          bootstrap.token(),
+          () -> SnapshotFile.open(file, config.skipHashCheck()),
+          config.bumpRevision(),
+          config.users(),
+          config.follows());
+    }
+  }
+
+  public Restore(Disk disk, StateStore.Opener stores, MemoryPlan memory, Timing configured) {
+    this.disk = disk;
+    this.stores = stores;
+    this.memory = memory;
+    this.configured = configured;
+  }
+
+  /// Restores the snapshot. Everything is durable when this returns. An interrupted restore leaves
+  /// a directory from which no member starts, and can be run again.
+  ///
+  /// @throws StoreFault `RESTORE_REFUSED` if the directory holds a member
+  /// @throws IOException also if the file is malformed
+  public Restored run(Request request) throws IOException {
+    begin(disk);
+    SnapshotFile file = request.source().open();
+    // The IDs derive from this text, which must stay as released: members of two versions may
+    // restore the same cluster.
+    String follows =
+        request.follows() == Follows.PRIMARY
+            ? "standby"
+            : Boolean.toString(request.follows() == Follows.ETCD);
+    NewCluster cluster =
+        NewCluster.of(
+            request.cluster(),
+            "%s/%s/%d/%s/%s"
+                .formatted(
+                    request.token(),
+                    file.sha256(),
+                    request.bumpRevision(),
+                    request.users(),
+                    follows));
+    LogIdentity identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
+    SnapshotImport.Summary content;
+    List<String> locked;
+    try (StateStore store = stores.open(new StateDirectory(disk).recoverCurrent(0))) {
+      content = SnapshotImport.run(file, store, memory, request.bumpRevision());
+      // An import must accept every write that its source has accepted, so it runs without limits.
+      TenantAccounts.restore(
+          store, request.follows() == Follows.ETCD ? List.of() : content.tenants());
+      try (StateStore.View view = store.view();
+          StateStore.Batch batch = store.newBatch()) {
+        locked = resetUsers(new StoredAuth(view), batch, request.users());
+        switch (request.follows()) {
+          case NONE -> {}
+          case ETCD -> ImportGate.markFollowing(batch, content.appliedIndex());
+          case PRIMARY -> StandbyGate.markStandby(batch, requirePrimary(content));
+        }
+        store.write(batch);
+      }
+      writeLog(identity, cluster, applyInitialEntries(store, cluster));
+    }
+    DirectoryIds.registerInitialMembers(disk, cluster);
+    finish(disk, initialLevel(content.start()));
+    return new Restored(identity, content, locked);
+  }
+
+  private static ReplayStart requirePrimary(SnapshotImport.Summary content) {
+    ReplayStart start = content.start();
+    if (start.getIndex() != content.appliedIndex() || start.getIncarnation() == 0) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot cannot be restored as a standby",
+          "it is from etcd, or from a cluster below feature level 2",
+          "Raise the primary's feature level (docs/upgrade.md), and save a new snapshot.");
+    }
+    if (start.getImporting() || start.getStandby().getRole() != StandbyState.Role.PRIMARY) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot cannot be restored as a standby",
+          "it is from a cluster that is importing, a standby or fenced",
+          "Save a snapshot of the cluster that accepts writes.");
+    }
+    return start;
+  }
+
+  /// A restore keeps the feature level of the snapshot's cluster, so that a rollback stays
+  /// possible. An etcd snapshot gets the highest level, because it has no earlier release to roll
+  /// back to.
+  private static FeatureLevel initialLevel(ReplayStart start) {
+    // Tenants need level 2. A newly restored cluster can have them before it has raised its level.
+    if (start.getTenantsCount() > 0 && ReplayStarts.levelOf(start).isBelow(FeatureLevel.TWO)) {
+      return FeatureLevel.TWO;
+    }
+    return start.equals(ReplayStart.getDefaultInstance())
+        ? FeatureLevel.HIGHEST
+        : ReplayStarts.levelOf(start);
+  }
+
+  private static List<String> resetUsers(
+      StoredAuth auth, StateStore.Batch batch, RestoreConfig.Users wanted) {
+    if (wanted == RestoreConfig.Users.KEEP_IF_OFF && auth.status().isEnabled()) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot cannot be restored",
+          "it has authentication enabled, and the new cluster is not configured for"
+              + " authentication",
+          "Set spec.tls and spec.auth in the StoreCluster.");
+    }
+    return switch (wanted) {
+      case KEEP, KEEP_IF_OFF -> List.of();
+      case LOCK, LOCK_AND_OFF -> auth.lockOutUsers(batch, wanted == RestoreConfig.Users.LOCK);
+    };
+  }
+
+  /// Records the format, and marks the directory as complete.
+  static void finish(Disk disk, FeatureLevel level) throws IOException {
+    new FormatFile(disk).raiseTo(level);
+    disk.delete(DataLayout.RESTORING);
+    disk.syncDirectory("");
+  }
+
+  /// Marks the directory as incomplete, and removes what an interrupted attempt has left.
+  static void begin(Disk disk) throws IOException {
+    Layouts.requireReplaceable(disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be restored");
+    if (disk.exists(DataLayout.MEMBER) && !disk.exists(DataLayout.RESTORING)) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot cannot be restored",
+          "the data directory already contains a member",
+          "Nothing was changed. Move the directory aside, or set --data-dir to another"
+              + " directory.");
+    }
+    disk.createDirectories(DataLayout.RESTORING);
+    disk.syncDirectory("");
+    disk.delete(DataLayout.MEMBER);
+    DirectoryIds.createMemberDirectory(disk);
+  }
+
+  /// Applies the first entries of the cluster to the store, and flushes it.
+  private ConfState applyInitialEntries(StateStore store, NewCluster cluster) throws IOException {
+    AppliedMetadata empty = ReplicatedState.readAppliedMetadata(store, configured);
+    ConfState conf = empty.conf();
+    MemberList members = empty.members();
+    for (Entry entry : cluster.entries()) {
+      if (entry.payload() instanceof Payload.Membership(ConfChange change)) {
+        members = members.after(conf, change, entry.index());
+        conf = conf.after(change, entry.index());
+      }
+    }
+    try (StateStore.Batch batch = store.newBatch()) {
+      MetadataRecords.put(
+          batch,
+          empty,
+          new AppliedMetadata(
+              conf.index(),
+              cluster.hardState().term(),
+              conf,
+              empty.timing(),
+              members,
+              empty.features()));
+      store.write(batch);
+    }
+    store.flush();
+    return conf;
+  }
+
+  private void writeLog(LogIdentity identity, NewCluster cluster, ConfState conf)
+      throws IOException {
+    try (WriteAheadLog log = WriteAheadLog.create(disk, DataLayout.WAL, identity)) {
+      log.appendSnapshot(
+          new LogSnapshot(
+              conf.index(), cluster.hardState().term(), conf.voters(), conf.learners()));
+      log.setHardState(cluster.hardState());
+      log.sync();
+    }
+  }
+}

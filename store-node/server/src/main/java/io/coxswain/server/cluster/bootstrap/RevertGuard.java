@@ -1,0 +1,86 @@
+package io.coxswain.server.cluster.bootstrap;
+
+import io.coxswain.api.peer.AppliedProgress;
+import io.coxswain.raft.ConfChange;
+import io.coxswain.raft.Payload;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.storage.wal.RecoveredLog;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Detects that this member's data directory was reverted to an older copy. Thread-safe.
+///
+/// Every member reports its applied index to its peers, which return the highest reported value in
+/// each handshake. An applied entry is committed and on the member's own disk, so neither a crash
+/// nor a later leader can remove it.
+public final class RevertGuard {
+  private final long bootId;
+  private final RevertMarker marker;
+  private final Consumer<StoreFault> onReverted;
+
+  /// Reports of peers that arrived before the WAL was read.
+  private final Map<Long, AppliedProgress> early = new HashMap<>();
+
+  private volatile @Nullable Opened opened;
+
+  /// The state of the WAL at startup.
+  ///
+  /// @param removed the members that the WAL's entries remove. Their reports are ignored, because
+  ///     `--force-new-cluster` may have dropped entries that they saw.
+  public record Start(long lastIndex, Set<Long> removed) {
+    public static Start of(RecoveredLog log) {
+      return new Start(
+          log.lastIndex(),
+          log.membershipChanges().stream()
+              .<Long>mapMulti((entry, ids) -> {
+                if (entry.payload() instanceof Payload.Membership(ConfChange change)
+                    && change.kind() == ConfChange.Kind.REMOVE) {
+                  ids.accept(change.memberId());
+                }
+              })
+              .collect(Collectors.toUnmodifiableSet()));
+    }
+  }
+
+  private record Opened(Start start, LongSupplier appliedIndex) {}
+
+  /// @param onReverted terminates the process
+  public RevertGuard(long bootId, RevertMarker marker, Consumer<StoreFault> onReverted) {
+    this.bootId = bootId;
+    this.marker = marker;
+    this.onReverted = onReverted;
+  }
+
+  /// Starts checking, including the reports received so far. Call it before the member takes part
+  /// in Raft.
+  public synchronized void open(Start start, LongSupplier appliedIndex) {
+    opened = new Opened(start, appliedIndex);
+    early.forEach(this::check);
+  }
+
+  /// The index that this member reports to its peers.
+  public long appliedIndex() {
+    Opened state = opened;
+    return state == null ? 0 : state.appliedIndex.getAsLong();
+  }
+
+  /// Checks that this member still has the entries that a peer has seen it apply.
+  public synchronized void check(long peer, AppliedProgress remembered) {
+    Opened state = opened;
+    if (state == null) {
+      early.put(peer, remembered);
+      return;
+    }
+    // Even a running process can be behind its own reports, if its VM was restored from a memory
+    // snapshot.
+    long localIndex = remembered.getBootId() == bootId ? appliedIndex() : state.start.lastIndex;
+    if (remembered.getIndex() > localIndex && !state.start.removed.contains(peer)) {
+      onReverted.accept(marker.record(peer, remembered.getIndex()));
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.coxswain.server.cluster.bootstrap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.coxswain.server.base.disk.AtomicFile;
+import io.coxswain.server.base.disk.DataLayout;
+import io.coxswain.server.base.disk.SplitDisk;
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.base.world.Randomness;
+import io.coxswain.server.cluster.state.StateDirectory;
+import java.io.IOException;
+import java.util.List;
+
+/// Checks that a data directory and its `--wal-dir` belong together. Either may have been
+/// unmounted, emptied or swapped. The member must then neither start a new WAL for the old state,
+/// nor apply a WAL to another member's state.
+///
+/// Both directories hold a file `pairing` with the same text: a random ID and the WAL's path. The
+/// data directory's copy is written first.
+public final class WalDirectory {
+  private static final String PAIRING = "pairing";
+
+  private WalDirectory() {}
+
+  /// Checks a member that has no `--wal-dir`.
+  ///
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if its WAL is in a separate directory
+  public static void requireNone(Disk data) throws IOException {
+    if (!data.exists(DataLayout.WAL)) {
+      refuseLogElsewhere(data);
+    }
+  }
+
+  /// Pairs the two directories and returns them as one disk. It accepts a WAL that was moved to
+  /// `log` manually.
+  ///
+  /// @param path the path of `log`, for messages
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if they do not belong together; nothing is changed then
+  public static Disk pair(Disk data, Disk log, String path, Randomness randomness)
+      throws IOException {
+    if (data.exists(DataLayout.WAL)) {
+      throw mismatch(
+          "the data directory already contains a WAL",
+          "To keep the WAL in %s, move %s into that directory. Otherwise, remove --wal-dir."
+              .formatted(path, DataLayout.WAL));
+    }
+    if (log.list("").stream().anyMatch(name -> name.endsWith(".wal"))) {
+      throw mismatch(
+          path + " contains WAL segments in etcd's layout",
+          "To take over from etcd, set --data-dir to etcd's data directory. Otherwise, set"
+              + " --wal-dir to an empty directory.");
+    }
+    Disk both = new SplitDisk(data, log);
+    if (both.exists(DataLayout.WAL) || both.exists(DataLayout.WAL_RECOVERED)) {
+      refuseForeignLog(data, log, path);
+    } else {
+      refuseLogElsewhere(data);
+    }
+    if (!pairing(data).endsWith(" " + path) || !pairing(data).equals(pairing(log))) {
+      byte[] text = "%016x %s".formatted(randomness.nextLong(), path).getBytes(UTF_8);
+      file(log).delete();
+      for (Disk each : List.of(data, log)) {
+        file(each).replace(text);
+      }
+    }
+    return both;
+  }
+
+  /// Deletes the pairing file of a `--wal-dir`.
+  static void unpair(Disk log) throws IOException {
+    file(log).delete();
+  }
+
+  private static void refuseForeignLog(Disk data, Disk log, String path) throws IOException {
+    boolean pairedElsewhere = !pairing(log).isEmpty() && !pairing(log).equals(pairing(data));
+    if (pairedElsewhere || !data.exists(DataLayout.MEMBER)) {
+      throw mismatch(
+          "the WAL in %s belongs to another data directory".formatted(path),
+          "Check --data-dir, --wal-dir and their mounts. If that data directory is"
+              + " permanently lost, empty --wal-dir too.");
+    }
+  }
+
+  private static void refuseLogElsewhere(Disk data) throws IOException {
+    if (new StateDirectory(data).exists()
+        && !data.exists(DataLayout.RESTORING)
+        && !data.exists(DataLayout.WAL_RECOVERED)
+        && !pairing(data).isEmpty()) {
+      throw mismatch(
+          "the WAL is missing; its last location was " + pairing(data).replaceFirst("\\S+ ", ""),
+          "Set --wal-dir to that directory and check that it is mounted. If the WAL is"
+              + " lost, remove this member from the cluster and add a new one with empty"
+              + " directories.");
+    }
+  }
+
+  /// Returns the text of the pairing file, or an empty string if it does not exist.
+  private static String pairing(Disk disk) throws IOException {
+    return file(disk).exists() ? new String(file(disk).read(), UTF_8) : "";
+  }
+
+  private static AtomicFile file(Disk disk) {
+    return new AtomicFile(disk, "", PAIRING);
+  }
+
+  private static StoreFault mismatch(String because, String remedy) {
+    return new StoreFault(
+        FaultCode.WAL_DIR_MISMATCH,
+        "The data directory and the WAL directory do not match",
+        because,
+        "Nothing was changed. " + remedy);
+  }
+}

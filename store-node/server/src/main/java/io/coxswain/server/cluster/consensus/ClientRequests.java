@@ -1,0 +1,195 @@
+package io.coxswain.server.cluster.consensus;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.ProposalResult;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.Ready;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.cluster.state.ApplierEvent;
+import io.coxswain.server.statemachine.membership.ReconfigCheck;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Submits clients' writes, reads and membership changes to the Raft core, and handles the results.
+/// The writes of one turn of the lane are batched, and its reads share one ReadIndex round.
+/// Confined to the consensus lane.
+final class ClientRequests {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientRequests.class);
+
+  private final Consumer<Input> core;
+  private final Consumer<ApplierEvent> applier;
+  private final PendingCalls pending;
+  private final ProposalQueue proposals;
+  private final InFlightProposals inFlight;
+  private final ReadIndexBatches reads;
+
+  /// One callback for each submitted batch, in the order in which the core returns its results.
+  private final ArrayDeque<Consumer<ProposalResult>> resultHandlers = new ArrayDeque<>();
+
+  /// @param core steps the Raft core with an input
+  /// @param applier receives reads that wait for their read index to be applied
+  /// @param reads must be used only by this lane
+  ClientRequests(
+      Consumer<Input> core,
+      Consumer<ApplierEvent> applier,
+      PendingCalls pending,
+      ReadIndexBatches reads) {
+    this.core = core;
+    this.applier = applier;
+    this.pending = pending;
+    this.proposals =
+        new ProposalQueue(
+            pending.requests()::isWaiting, id -> pending.requests().fail(id, WireError.CANCELED));
+    this.inFlight = new InFlightProposals(pending.requests()::isWaiting);
+    this.reads = reads;
+  }
+
+  void add(ConsensusEvent.Propose request) {
+    proposals.add(request);
+  }
+
+  void add(ConsensusEvent.Read read) {
+    reads.add(read);
+  }
+
+  /// Linearizable reads that failed, since the start. Any thread.
+  long failedReads() {
+    return reads.failedReads();
+  }
+
+  /// Rounds of linearizable reads that had no response in the usual time, since the start. Any thread.
+  long slowReadRounds() {
+    return reads.slowRounds();
+  }
+
+  /// Submits all queued writes and reads. Call it only while a leader is known. Otherwise requests
+  /// wait for the next leader until they time out, as in etcd.
+  void submit(long nowNanos) {
+    proposals.resume();
+    for (var batch = proposals.nextBatch(); !batch.isEmpty(); batch = proposals.nextBatch()) {
+      List<ConsensusEvent.Propose> submitted = batch;
+      core.accept(
+          new Input.Propose(submitted.stream().map(ConsensusEvent.Propose::payload).toList()));
+      resultHandlers.add(result -> onProposalResult(submitted, result));
+    }
+    OptionalLong round = reads.startRound(nowNanos);
+    if (round.isPresent()) {
+      core.accept(new Input.ReadIndex(round.getAsLong()));
+    }
+  }
+
+  /// Proposes the payloads if this member is still the leader of `term`, and otherwise drops them.
+  ///
+  /// @param status the core's current status, not the published view. The core may have learned of a
+  ///     new leader earlier in this turn. It would then forward the deposed leader's proposals,
+  ///     such as revocations of leases that are still alive.
+  void proposeAsLeader(RaftStatus status, long term, List<Payload> payloads) {
+    if (status.role() == RoleKind.LEADER && status.term() == term) {
+      core.accept(new Input.Propose(payloads));
+      resultHandlers.add(_ -> {});
+    } else {
+      LOG.debug("dropped a proposal from a former leader");
+    }
+  }
+
+  void proposeChange(RaftStatus status, ConsensusEvent.ProposeChange proposal) {
+    ReconfigCheck.Verdict verdict = proposal.check().apply(status);
+    if (verdict instanceof ReconfigCheck.Verdict.Allowed(var change)) {
+      core.accept(new Input.ProposeConfChange(change));
+      resultHandlers.add(result ->
+          proposal
+              .onVerdict()
+              .accept(
+                  result instanceof ProposalResult.Refused(ProposalResult.Reason why)
+                      ? new ReconfigCheck.Verdict.Denied(toWireError(why))
+                      : verdict));
+    } else {
+      proposal.onVerdict().accept(verdict);
+    }
+  }
+
+  /// Handles the read and proposal results in a Ready.
+  void onReady(Ready ready) {
+    ready.readStates().forEach(this::serve);
+    ready.droppedReads().forEach(reads::retryRound);
+    ready.proposals().forEach(result -> resultHandlers.removeFirst().accept(result));
+  }
+
+  private void serve(Ready.ReadState state) {
+    List<CompletableFuture<Void>> readers =
+        reads.completeRound(state.requestId()).stream().map(ConsensusEvent.Read::reader).toList();
+    if (!readers.isEmpty()) {
+      applier.accept(new ApplierEvent.Serve(state.index(), readers));
+    }
+  }
+
+  private void onProposalResult(List<ConsensusEvent.Propose> submitted, ProposalResult result) {
+    switch (result) {
+      case ProposalResult.Accepted accepted -> inFlight.add(submitted, accepted.term());
+      case ProposalResult.Forwarded forwarded -> inFlight.add(submitted, forwarded.term());
+      case ProposalResult.Refused(ProposalResult.Reason reason) ->
+          proposals.onRefused(submitted, reason, this::refuse);
+    }
+  }
+
+  private void refuse(ConsensusEvent.Propose request, ProposalResult.Reason why) {
+    pending.requests().fail(request.requestId(), toWireError(why));
+  }
+
+  private static WireError toWireError(ProposalResult.Reason reason) {
+    return switch (reason) {
+      case NO_LEADER -> WireError.NO_LEADER;
+      case TRANSFERRING -> WireError.LEADER_CHANGED;
+      case FULL -> WireError.TOO_MANY_REQUESTS;
+      case TOO_MANY_LEARNERS -> WireError.TOO_MANY_LEARNERS;
+      case INVALID_CONF_CHANGE -> WireError.MEMBER_NOT_FOUND;
+      case NOT_READY, PENDING_CONF_CHANGE, PENDING_TIMING_CHANGE, STALE_TIMING_EPOCH, MIXED_BATCH ->
+          WireError.UNHEALTHY;
+    };
+  }
+
+  /// Proposes lost requests again once the first entry of `term` is applied. A request from an
+  /// earlier term that is not applied by then can never commit.
+  void proposeAgain(long term) {
+    List<ConsensusEvent.Propose> lost = inFlight.removeLostBefore(term);
+    if (!lost.isEmpty()) {
+      LOG.debug("proposing requests again that were lost in a leader change");
+      proposals.addFirst(lost);
+    }
+  }
+
+  /// Fails the requests in flight after a snapshot was installed, because it is unknown whether the
+  /// snapshot includes them.
+  void failInFlightAfterSnapshot() {
+    List<ConsensusEvent.Propose> unknown = inFlight.removeAll();
+    if (!unknown.isEmpty()) {
+      LOG.debug("abandoned requests whose result may be in the installed snapshot");
+      unknown.forEach(request -> pending.requests().fail(request.requestId(), WireError.TIMEOUT));
+    }
+  }
+
+  /// Fails calls that began before `oldestNanos`.
+  void expire(ConsensusView view, long oldestNanos) {
+    pending.requests().expire(oldestNanos, view::timeoutError);
+    pending.changes().expire(oldestNanos, view::timeoutError);
+    inFlight.removeCompleted();
+    reads.fail(read -> read.startNanos() - oldestNanos <= 0, WireError.TIMEOUT);
+  }
+
+  /// Fails all writes and reads. A membership change may be the removal itself, and keeps waiting for its response.
+  void failAsStopped(long nowNanos) {
+    pending.requests().expire(nowNanos, _ -> WireError.STOPPED);
+    reads.fail(_ -> true, WireError.STOPPED);
+  }
+
+  void countSlowReads(long nowNanos, long slowNanos) {
+    reads.countSlow(nowNanos, slowNanos);
+  }
+}

@@ -1,0 +1,66 @@
+package io.coxswain.server.cluster.consensus;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.raft.HardState;
+import io.coxswain.raft.Ready;
+import io.coxswain.raft.RoleKind;
+
+/// A snapshot of the consensus state for other threads, published atomically.
+///
+/// @param leader the leader's ID, or 0 if none is known
+/// @param leaderSinceNanos when `leader` last changed, including a change to 0
+/// @param electedNanos when this member last learned of a new leader, even if that leader is gone
+/// @param electionNanos the replicated election timeout
+public record ConsensusView(
+    RoleKind role,
+    long term,
+    long leader,
+    long commit,
+    long leaderSinceNanos,
+    long electedNanos,
+    long electionNanos,
+    boolean learner) {
+
+  /// Chooses etcd's timeout error for a call that began at `startNanos`. The error blames a leader
+  /// failure if the call began shortly before the last election. As in etcd, a cluster that elects
+  /// no leader returns a plain timeout (`server/etcdserver/server.go`, `parseProposeCtxErr`).
+  WireError timeoutError(long startNanos) {
+    long lostNanos = electedNanos - 2 * electionNanos;
+    boolean leaderFailed = startNanos - lostNanos > 0 && electedNanos - startNanos > 0;
+    return leaderFailed ? WireError.TIMEOUT_DUE_TO_LEADER_FAIL : WireError.TIMEOUT;
+  }
+
+  ConsensusView withTermAndCommit(HardState state) {
+    return new ConsensusView(
+        role,
+        state.term(),
+        leader,
+        state.commit(),
+        leaderSinceNanos,
+        electedNanos,
+        electionNanos,
+        learner);
+  }
+
+  ConsensusView withRole(Ready.RoleChange change, long nowNanos) {
+    return new ConsensusView(
+        change.role(),
+        change.term(),
+        change.leader(),
+        commit,
+        change.leader() == leader ? leaderSinceNanos : nowNanos,
+        change.leader() == leader || change.leader() == 0 ? electedNanos : nowNanos,
+        electionNanos,
+        learner);
+  }
+
+  ConsensusView withElectionNanos(long nanos) {
+    return new ConsensusView(
+        role, term, leader, commit, leaderSinceNanos, electedNanos, nanos, learner);
+  }
+
+  ConsensusView withLearner(boolean isLearner) {
+    return new ConsensusView(
+        role, term, leader, commit, leaderSinceNanos, electedNanos, electionNanos, isLearner);
+  }
+}

@@ -1,0 +1,83 @@
+package io.coxswain.server.cluster.consensus;
+
+/// Prevents needless elections after a process pause. A member resumes with overdue timers and with
+/// unread heartbeats in its sockets. The guard delays a late timer until the sockets are read, so
+/// that a follower does not campaign against a healthy leader.
+///
+/// A deadline that was already due when it was set does not count as late. This happens when the
+/// leader is known to be down, or has told this member to campaign. Confined to the consensus lane.
+final class ElectionTimerGuard {
+  /// A timer is delayed if it fires at least this late, which exceeds the normal scheduling delay
+  /// on a busy host.
+  static final long LATE_NANOS = 20_000_000L;
+
+  /// The longest delay. After it, the timer fires even if the sockets have not been read.
+  static final long READING_NANOS_MAX = 50_000_000L;
+
+  private static final long NONE = Long.MAX_VALUE;
+
+  private final Runnable readPeers;
+  private boolean reading;
+  private long readingUntilNanos;
+
+  /// The current deadline. `setAtNanos` is the time at which it was set.
+  private long currentDeadlineNanos = NONE;
+
+  private long setAtNanos;
+
+  /// The last deadline that was delayed. Each deadline is delayed at most once.
+  private long delayedDeadlineNanos = NONE;
+
+  /// @param readPeers starts reading the peers' sockets; [#onPeersRead()] reports completion
+  ElectionTimerGuard(Runnable readPeers) {
+    this.readPeers = readPeers;
+  }
+
+  /// Sets the next deadline, which the core computed at `atNanos`. If the previous deadline was
+  /// already late then, the pause covered both, so the new one can count as late too.
+  void setDeadline(long deadlineNanos, long atNanos) {
+    if (deadlineNanos != currentDeadlineNanos) {
+      boolean missedDuringPause =
+          currentDeadlineNanos != NONE && atNanos - currentDeadlineNanos >= LATE_NANOS;
+      currentDeadlineNanos = deadlineNanos;
+      if (!missedDuringPause) {
+        setAtNanos = atNanos;
+      }
+    }
+  }
+
+  /// Whether the deadline has passed and is not being delayed. Starts a delay if the timer is late.
+  boolean shouldFire(long nowNanos) {
+    return currentDeadlineNanos != NONE
+        && nowNanos - currentDeadlineNanos >= 0
+        && !delayIfLate(nowNanos);
+  }
+
+  private boolean delayIfLate(long nowNanos) {
+    long deadlineNanos = currentDeadlineNanos;
+    if (reading && nowNanos - readingUntilNanos >= 0) {
+      reading = false;
+    }
+    boolean late = nowNanos - deadlineNanos >= LATE_NANOS && nowNanos - setAtNanos >= LATE_NANOS;
+    if (!reading && late && deadlineNanos != delayedDeadlineNanos) {
+      delayedDeadlineNanos = deadlineNanos;
+      reading = true;
+      readingUntilNanos = nowNanos + READING_NANOS_MAX;
+      readPeers.run();
+    }
+    return reading;
+  }
+
+  /// Ends the delay, because the messages in the sockets have been delivered to the lane.
+  void onPeersRead() {
+    reading = false;
+  }
+
+  /// When to check the timer next. While the sockets are being read, this is the later of the end
+  /// of the delay and the deadline, which a received message may have extended.
+  long nextCheckNanos() {
+    boolean heldBack =
+        reading && currentDeadlineNanos != NONE && currentDeadlineNanos - readingUntilNanos < 0;
+    return heldBack ? readingUntilNanos : currentDeadlineNanos;
+  }
+}

@@ -1,0 +1,106 @@
+package io.coxswain.server.cluster.discovery;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.primitives.Ints;
+import io.coxswain.server.base.config.ConfigRefused;
+import io.coxswain.server.base.config.DiscoverySettings;
+import io.coxswain.server.base.config.InitialCluster;
+import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.world.HostFiles;
+import io.coxswain.server.statemachine.membership.MemberIds;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Registers this member, and waits until the expected number of members have registered. The
+/// earliest registrations define the initial members, so every member gets the same list on every
+/// attempt.
+public final class Discovery {
+  private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  private final Registry registry;
+  private final Registry.Entry self;
+  private String reported = "";
+
+  private Discovery(Registry registry, NodeConfig config) {
+    List<URI> urls = config.urls().advertisePeer();
+    this.registry = registry;
+    this.self =
+        new Registry.Entry(
+            Long.toHexString(MemberIds.ofInitialMember(urls, config.bootstrap().token())),
+            urls.stream().map(url -> config.name() + "=" + url).sorted().collect(joining(",")));
+  }
+
+  /// Waits for as long as the discovery service is unreachable or members are missing.
+  ///
+  /// @throws ConfigRefused if waiting cannot help
+  public static InitialCluster run(NodeConfig config, DiscoverySettings settings, HostFiles files)
+      throws InterruptedException {
+    if (config.bootstrap().state() == NodeConfig.Bootstrap.State.EXISTING) {
+      throw new ConfigRefused(
+          "discovery is only for new clusters. To join one, replace the discovery flags with the"
+              + " --initial-cluster that etcdctl member add prints.");
+    }
+    try (Registry registry = new Registry(settings, config.bootstrap().token(), files)) {
+      return new Discovery(registry, config).await();
+    }
+  }
+
+  private InitialCluster await() throws InterruptedException {
+    while (true) {
+      try {
+        int size = size();
+        List<Registry.Entry> initial = registry.members().stream().limit(size).toList();
+        if (initial.size() == size) {
+          return clusterOf(initial);
+        }
+        if (!initial.contains(self)) {
+          registry.register(self);
+        }
+        report("fewer than %d members have registered".formatted(size));
+      } catch (IOException unreachable) {
+        report(String.valueOf(unreachable.getMessage()));
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private int size() throws IOException {
+    Integer size = Ints.tryParse(registry.size());
+    if (size == null || size <= 0) {
+      throw new ConfigRefused(
+          "discovery: %1$s is missing or is not a positive number. Check --discovery-token, or run: etcdctl put %1$s 3"
+              .formatted(registry.sizeKey()));
+    }
+    return size;
+  }
+
+  private InitialCluster clusterOf(List<Registry.Entry> initial) {
+    String list = initial.stream().map(Registry.Entry::urls).collect(joining(","));
+    if (!initial.contains(self)) {
+      throw new ConfigRefused(
+          "discovery: cluster is full with %s. Use a new --discovery-token for a new cluster, or add this member with etcdctl member add."
+              .formatted(list));
+    }
+    InitialCluster cluster = InitialCluster.read(list);
+    if (cluster.peerUrlsByName().size() != initial.size()) {
+      throw new ConfigRefused(
+          "discovery: the members %s do not have distinct names and valid, distinct peer URLs. Correct them, and use a new --discovery-token."
+              .formatted(list));
+    }
+    LOG.atInfo().addKeyValue("initial-cluster", list).log("discovered the initial members");
+    return cluster;
+  }
+
+  private void report(String reason) {
+    if (!reason.equals(reported)) {
+      reported = reason;
+      LOG.atWarn().addKeyValue("reason", reason).log("waiting for discovery");
+    }
+  }
+}

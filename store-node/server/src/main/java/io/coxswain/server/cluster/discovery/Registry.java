@@ -1,0 +1,131 @@
+package io.coxswain.server.cluster.discovery;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.certificates.Pem;
+import io.coxswain.client.ClientCredentials;
+import io.coxswain.client.Connection;
+import io.coxswain.client.Endpoints;
+import io.coxswain.server.base.config.ConfigRefused;
+import io.coxswain.server.base.config.DiscoverySettings;
+import io.coxswain.server.base.world.HostFiles;
+import io.grpc.Channel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The keys of one discovery token, laid out as etcd does.
+final class Registry implements AutoCloseable {
+  private final Connection connection;
+  private final Duration timeout;
+  private final String prefix;
+
+  /// @param id the member ID in hexadecimal
+  /// @param urls as in `--initial-cluster`
+  record Entry(String id, String urls) {}
+
+  Registry(DiscoverySettings settings, String token, HostFiles files) {
+    this.connection =
+        new Connection(
+            "--discovery-endpoints",
+            new Endpoints(settings.endpoints(), credentials(settings, files), null));
+    this.timeout = settings.requestTimeout();
+    this.prefix = ("/_etcd/registry/" + token + "/").replaceAll("/+", "/");
+  }
+
+  private static ClientCredentials credentials(DiscoverySettings settings, HostFiles files) {
+    Map<String, String> entries = new HashMap<>();
+    if (!settings.caFile().isEmpty()) {
+      entries.put(
+          ClientCredentials.CA_CERTIFICATE,
+          read(files, "--discovery-cacert", settings.caFile(), Pem::certificates));
+    }
+    if (!settings.certFile().isEmpty()) {
+      entries.put(
+          ClientCredentials.CERTIFICATE,
+          read(files, "--discovery-cert", settings.certFile(), Pem::certificates));
+      entries.put(
+          ClientCredentials.KEY,
+          read(files, "--discovery-key", settings.keyFile(), Pem::privateKey));
+    }
+    if (!settings.user().isEmpty()) {
+      entries.put(ClientCredentials.USERNAME, settings.user());
+      entries.put(ClientCredentials.PASSWORD, settings.password());
+    }
+    return ClientCredentials.of("the discovery flags", entries);
+  }
+
+  private interface Parser {
+    Object parse(Pem pem) throws IOException;
+  }
+
+  private static String read(HostFiles files, String flag, String path, Parser expected) {
+    try {
+      Pem pem = Pem.of(path, files.read(path));
+      var _ = expected.parse(pem);
+      return pem.text();
+    } catch (IOException unusable) {
+      throw new ConfigRefused(flag + ": " + unusable.getMessage());
+    }
+  }
+
+  String sizeKey() {
+    return prefix + "_config/size";
+  }
+
+  /// The value of [#sizeKey()], or an empty string.
+  String size() throws IOException {
+    List<KeyValue> found = range(RangeRequest.newBuilder().setKey(bytes(sizeKey())));
+    return found.isEmpty() ? "" : found.getFirst().getValue().toStringUtf8();
+  }
+
+  /// Lists the members in the order of their first registration. Like etcd, it skips values without
+  /// a member name.
+  List<Entry> members() throws IOException {
+    String directory = prefix + "members/";
+    return range(
+            RangeRequest.newBuilder()
+                .setKey(bytes(directory))
+                .setRangeEnd(bytes(prefix + "members0")))
+        .stream()
+        .sorted(Comparator.comparingLong(KeyValue::getCreateRevision))
+        .map(pair ->
+            new Entry(
+                pair.getKey().toStringUtf8().substring(directory.length()),
+                pair.getValue().toStringUtf8().strip()))
+        .filter(entry -> entry.urls().contains("="))
+        .toList();
+  }
+
+  void register(Entry member) throws IOException {
+    PutRequest put =
+        PutRequest.newBuilder()
+            .setKey(bytes(prefix + "members/" + member.id()))
+            .setValue(bytes(member.urls()))
+            .build();
+    var _ = connection.call(channel -> kv(channel).put(put));
+  }
+
+  private List<KeyValue> range(RangeRequest.Builder request) throws IOException {
+    return connection.call(channel -> kv(channel).range(request.build())).getKvsList();
+  }
+
+  private KVGrpc.KVBlockingStub kv(Channel channel) {
+    return KVGrpc.newBlockingStub(channel).withDeadlineAfter(timeout);
+  }
+
+  private static ByteString bytes(String text) {
+    return ByteString.copyFromUtf8(text);
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

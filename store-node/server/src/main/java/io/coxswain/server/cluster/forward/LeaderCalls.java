@@ -1,0 +1,120 @@
+package io.coxswain.server.cluster.forward;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.statemachine.contract.Causes;
+import io.coxswain.server.statemachine.contract.LeaderFeed;
+import io.coxswain.server.statemachine.contract.Reads;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+
+/// Sends idempotent requests to the leader, and resends pending ones when the leader changes. A
+/// partitioned leader never responds, and a short lease would expire before the request timed out.
+/// Thread-safe.
+final class LeaderCalls {
+  /// A new leader rejects requests until it has applied its first entry.
+  private static final int RETRIES_MAX = 3;
+
+  private final LeaderFeed leaders;
+  private final Reads reads;
+
+  /// Ordered, so that the simulation is deterministic. Guarded by `this`.
+  private final Set<Call<?>> waiting = new LinkedHashSet<>();
+
+  LeaderCalls(LeaderFeed leaders, Reads reads) {
+    this.leaders = leaders;
+    this.reads = reads;
+    var _ = leaders.listen(lead -> onLeader(lead.leaderId()));
+  }
+
+  /// @param request sends the request to the member with the given ID
+  <T> CompletableFuture<T> call(LongFunction<CompletableFuture<T>> request) {
+    Call<T> call = new Call<>(request);
+    call.send();
+    return call.result;
+  }
+
+  private void onLeader(long leader) {
+    List<Call<?>> stale;
+    synchronized (this) {
+      stale = waiting.stream().filter(call -> leader != 0 && call.target != leader).toList();
+      stale.forEach(waiting::remove);
+    }
+    if (!stale.isEmpty()) {
+      retry(stale);
+    }
+  }
+
+  /// Resends the calls after a linearizable read. The read waits until the new leader has committed
+  /// an entry, and moves the work off the consensus lane.
+  private void retry(List<Call<?>> calls) {
+    var _ = reads.linearizable().whenComplete((_, _) -> calls.forEach(Call::send));
+  }
+
+  private final class Call<T> {
+    private final LongFunction<CompletableFuture<T>> request;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+
+    // Guarded by the enclosing instance.
+    private long target;
+    private int attempts;
+
+    Call(LongFunction<CompletableFuture<T>> request) {
+      this.request = request;
+    }
+
+    void send() {
+      if (result.isDone()) {
+        return;
+      }
+      long leader;
+      int attempt;
+      synchronized (LeaderCalls.this) {
+        leader = leaders.latest().leaderId();
+        target = leader;
+        attempt = attempts++;
+        waiting.add(this);
+      }
+      CompletableFuture<T> response =
+          leader == 0
+              ? CompletableFuture.failedFuture(new RequestFailed(WireError.NO_LEADER))
+              : request.apply(leader);
+      var _ =
+          response.whenComplete((value, failure) -> {
+            boolean latest = end(attempt);
+            if (failure == null) {
+              result.complete(value);
+            } else if (latest) {
+              failOrRetry(attempt, Causes.unwrap(failure));
+            }
+          });
+    }
+
+    /// Returns false if another attempt has replaced this one.
+    private boolean end(int attempt) {
+      synchronized (LeaderCalls.this) {
+        boolean latest = attempt == attempts - 1;
+        if (latest) {
+          waiting.remove(this);
+        }
+        return latest;
+      }
+    }
+
+    private void failOrRetry(int attempt, Throwable failure) {
+      boolean notLeader =
+          failure instanceof RequestFailed rejected && rejected.error() == WireError.NOT_LEADER;
+      if (notLeader && attempt > 0 && attempt < RETRIES_MAX) {
+        retry(List.of(this));
+      } else if (notLeader) {
+        // Any member serves these calls, and clients do not retry "not leader".
+        result.completeExceptionally(new RequestFailed(WireError.LEADER_CHANGED));
+      } else {
+        result.completeExceptionally(failure);
+      }
+    }
+  }
+}

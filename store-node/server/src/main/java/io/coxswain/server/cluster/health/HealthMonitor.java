@@ -1,0 +1,147 @@
+package io.coxswain.server.cluster.health;
+
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.diagnosis.health.HealthRule;
+import io.coxswain.diagnosis.health.Observation;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.base.lane.Lane;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import io.coxswain.server.cluster.peer.HealthLinks;
+import io.coxswain.server.cluster.timing.Deadlines;
+import io.coxswain.server.statemachine.contract.Membership.Member;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The health lane. Each check gets the Raft status, evaluates this member, publishes the result and reports it to the other members.
+public final class HealthMonitor implements Lane<RaftStatus> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+
+  /// The number of checks within [Deadlines#progress()].
+  static final int CHECKS_PER_DEADLINE = 6;
+
+  /// Shorter findings accompany every restart of a member.
+  private static final long LOGGED_AFTER_MILLIS = 10_000;
+
+  private final Mailbox<RaftStatus> own;
+  private final Context member;
+  private final Clock clock;
+  private final HealthObserver observer;
+  private final HealthHistory history;
+  private final HealthMoves moves;
+  private volatile Health health = Health.getDefaultInstance();
+  private RaftStatus status;
+  private boolean awaitsStatus;
+  private long dueNanos;
+  private long checkedNanos;
+
+  /// The time since the start, without the pauses of this member.
+  private long runningNanos;
+
+  /// The member that the lane serves.
+  public record Context(
+      Mailbox<ConsensusEvent> consensus,
+      Supplier<List<Member>> members,
+      LongSupplier appliedIndex,
+      HealthLinks network,
+      Deadlines deadlines) {}
+
+  /// @param status the Raft status at the start
+  public HealthMonitor(Mailbox<RaftStatus> own, Context member, RaftStatus status, Clock clock) {
+    this.own = own;
+    this.member = member;
+    this.status = status;
+    this.clock = clock;
+    this.observer =
+        new HealthObserver(member.network(), member.deadlines(), member.appliedIndex(), clock);
+    this.history =
+        new HealthHistory(
+            id -> MemberNames.of(member.members().get()).getOrDefault(id, Long.toHexString(id)),
+            clock);
+    this.moves = new HealthMoves(member.consensus());
+    this.checkedNanos = clock.nanoTime();
+    this.dueNanos = checkedNanos + intervalNanos();
+  }
+
+  /// The result of the last check. Any thread.
+  public Health health() {
+    return health;
+  }
+
+  private long intervalNanos() {
+    return member.deadlines().progress().toNanos() / CHECKS_PER_DEADLINE;
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return dueNanos;
+  }
+
+  @Override
+  public void onDeadline() {
+    if (awaitsStatus) {
+      check(); // The consensus lane has not responded, so its last status still holds.
+      return;
+    }
+    dueNanos = clock.nanoTime() + intervalNanos();
+    CompletableFuture<RaftStatus> response = new CompletableFuture<>();
+    var _ = response.thenAccept(own::offer);
+    awaitsStatus = member.consensus().offerUrgent(new ConsensusEvent.Describe(response));
+  }
+
+  @Override
+  public void on(RaftStatus newest) {
+    awaitsStatus = false;
+    status = newest;
+    check();
+  }
+
+  private void check() {
+    long now = clock.nanoTime();
+    long interval = intervalNanos();
+    boolean paused = now - checkedNanos > interval * CHECKS_PER_DEADLINE / 2;
+    runningNanos += paused ? interval : now - checkedNanos;
+    checkedNanos = now;
+    dueNanos = now + interval;
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(runningNanos);
+
+    Health before = health;
+    Observation seen = observer.observe(status, before, nowMillis, paused);
+    Health after = history.complete(HealthRule.evaluate(seen), seen, nowMillis);
+    health = after;
+    member
+        .network()
+        .broadcast(
+            seen.cluster().report(status.id()).toBuilder()
+                .setSickness(after.getSickness())
+                .setRecovering(after.getRecovering())
+                .build());
+    if (!awaitsStatus) {
+      moves.consider(status, seen.cluster(), after.getSickness(), member.members().get());
+    }
+    log(before, after);
+  }
+
+  private static void log(Health before, Health after) {
+    if (before.getSickness() != after.getSickness()) {
+      LOG.atInfo()
+          .addKeyValue("sickness", after.getSickness())
+          .log("the health of this member changed");
+    }
+    FindingLog.changes(lasting(before), lasting(after));
+  }
+
+  private static List<Finding> lasting(Health health) {
+    return health.getFindingsList().stream()
+        .filter(finding -> finding.getPendingMillis() >= LOGGED_AFTER_MILLIS)
+        .toList();
+  }
+}

@@ -1,0 +1,85 @@
+package io.coxswain.server.cluster.health;
+
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.diagnosis.health.Connectivity;
+import io.coxswain.diagnosis.health.LeadershipRule;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import io.coxswain.server.statemachine.contract.Membership.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out the moves of [LeadershipRule] while this member leads. For the [HealthMonitor]'s lane.
+final class HealthMoves {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMoves.class);
+
+  /// A transfer that fails stops writes for an election timeout, so the next attempt waits for many times that.
+  private static final int RETRY_CHECKS = 20 * HealthMonitor.CHECKS_PER_DEADLINE;
+
+  private final Mailbox<ConsensusEvent> consensus;
+  private boolean wantedBefore;
+  private int checksUntilRetry;
+
+  HealthMoves(Mailbox<ConsensusEvent> consensus) {
+    this.consensus = consensus;
+  }
+
+  /// Call it once per check. A move must be wanted in two checks in a row, because the members' reports arrive at different times.
+  void consider(RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
+    boolean leads = status.role() == RoleKind.LEADER;
+    checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;
+    Optional<LeadershipRule.Move> move =
+        leads
+            ? LeadershipRule.of(cluster, sickness, candidates(status, members))
+            : Optional.empty();
+    if (wantedBefore) {
+      move.ifPresent(confirmed -> begin(status, confirmed));
+    }
+    wantedBefore = move.isPresent();
+  }
+
+  private void begin(RaftStatus status, LeadershipRule.Move move) {
+    boolean stepsDown = move.reason() == LeadershipRule.Reason.NO_QUORUM;
+    if (!stepsDown && (checksUntilRetry > 0 || status.transferee() != MemberId.NONE)) {
+      return;
+    }
+    checksUntilRetry = RETRY_CHECKS;
+    consensus.offerUrgent(
+        stepsDown
+            ? new ConsensusEvent.Feed(new Input.StepDown(move.successor()))
+            : new ConsensusEvent.Transfer(move.successor(), new CompletableFuture<>()));
+    LOG.atWarn()
+        .addKeyValue("member", MemberId.format(move.successor()))
+        .addKeyValue("reason", describe(move.reason()))
+        .log("transferring leadership to a healthier voter");
+  }
+
+  private static String describe(LeadershipRule.Reason reason) {
+    return switch (reason) {
+      case NO_QUORUM -> "the entries of this member reach no quorum";
+      case SICK -> "this member does not persist or apply committed entries";
+      case BETTER_CONNECTED -> "that voter reaches more voters than this member";
+    };
+  }
+
+  private static List<LeadershipRule.Candidate> candidates(
+      RaftStatus status, List<Member> members) {
+    List<LeadershipRule.Candidate> candidates = new ArrayList<>();
+    for (Member member : members) {
+      RaftStatus.PeerProgress peer = status.progress().get(member.id());
+      if (peer != null && !peer.learner() && !member.isTieBreaker()) {
+        candidates.add(new LeadershipRule.Candidate(member.id(), peer.match(), peer.rankedLast()));
+      }
+    }
+    return candidates;
+  }
+}

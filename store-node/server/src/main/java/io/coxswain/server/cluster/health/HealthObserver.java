@@ -1,0 +1,108 @@
+package io.coxswain.server.cluster.health;
+
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.HealthReport;
+import io.coxswain.diagnosis.health.Connectivity;
+import io.coxswain.diagnosis.health.Observation;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.peer.HealthLinks;
+import io.coxswain.server.cluster.peer.Reception;
+import io.coxswain.server.cluster.timing.Deadlines;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/// Measures this member's links and lag once per check. For the [HealthMonitor]'s lane.
+final class HealthObserver {
+
+  private final HealthLinks network;
+  private final Deadlines deadlines;
+  private final LongSupplier appliedIndex;
+  private final Clock clock;
+  private final Map<Long, LinkTracker> links = new TreeMap<>();
+  private final LagMeter log = new LagMeter();
+  private final LagMeter disk = new LagMeter();
+  private final LagMeter apply = new LagMeter();
+  private final LagMeter commit = new LagMeter();
+
+  HealthObserver(HealthLinks network, Deadlines deadlines, LongSupplier appliedIndex, Clock clock) {
+    this.network = network;
+    this.deadlines = deadlines;
+    this.appliedIndex = appliedIndex;
+    this.clock = clock;
+  }
+
+  /// @param before the result of the previous check
+  /// @param paused whether this check is late because this member did not run
+  Observation observe(RaftStatus status, Health before, long nowMillis, boolean paused) {
+    long deadline = deadlines.progress().toMillis();
+    Map<Long, Reception.Signs> signs = network.takeSigns();
+    long proposed = status.role() == RoleKind.LEADER ? status.lastIndex() : 0;
+    HealthReport.Builder own =
+        HealthReport.newBuilder()
+            .setTerm(status.term())
+            .setLeaderId(status.leader())
+            .setSickness(before.getSickness())
+            .setRecovering(before.getRecovering())
+            .setCommitStalled(
+                commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);
+
+    // All links are probed, so that leadership does not move to links with the same fault.
+    boolean probeNow = track(status.id(), signs, paused);
+    Map<Long, HealthReport> reports = new TreeMap<>();
+    links.forEach((id, link) -> {
+      own.addLinks(link.evaluate(nowMillis, probeNow));
+      link.report().ifPresent(report -> reports.put(id, report));
+    });
+    reports.put(status.id(), own.build());
+
+    Set<Long> refusing = new HashSet<>();
+    long committed = status.commit();
+    for (Map.Entry<Long, Reception.Signs> peer : signs.entrySet()) {
+      committed = Math.max(committed, peer.getValue().appliedIndex());
+      if (peer.getValue().refusing()) {
+        refusing.add(peer.getKey());
+      }
+    }
+    List<Long> voters = status.conf().voters();
+    long applicable =
+        Math.min(appliedByQuorum(voters, signs), Math.min(status.commit(), status.persisted()));
+    return new Observation(
+        new Connectivity(status.id(), voters, reports, refusing),
+        log.update(committed, status.commit(), nowMillis),
+        disk.update(Math.min(committed, status.lastIndex()), status.persisted(), nowMillis),
+        apply.update(applicable, appliedIndex.getAsLong(), nowMillis),
+        deadline);
+  }
+
+  /// Returns whether any link has just begun to look blocked.
+  private boolean track(long self, Map<Long, Reception.Signs> signs, boolean paused) {
+    links.keySet().retainAll(signs.keySet());
+    boolean suspect = false;
+    for (Map.Entry<Long, Reception.Signs> peer : signs.entrySet()) {
+      LinkTracker link =
+          links.computeIfAbsent(
+              peer.getKey(),
+              id -> new LinkTracker(self, id, new MtuProbe(id, network, deadlines, clock)));
+      suspect |= link.take(peer.getValue(), paused);
+    }
+    return suspect;
+  }
+
+  /// The highest index that a quorum without this member has applied.
+  private static long appliedByQuorum(List<Long> voters, Map<Long, Reception.Signs> signs) {
+    long[] applied = new long[voters.size()];
+    for (int i = 0; i < applied.length; i++) {
+      Reception.Signs peer = signs.get(voters.get(i));
+      applied[i] = peer == null ? 0 : peer.appliedIndex();
+    }
+    Arrays.sort(applied);
+    return applied.length == 0 ? 0 : applied[(applied.length - 1) / 2];
+  }
+}

@@ -1,0 +1,109 @@
+package io.coxswain.server.cluster.health;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.peer.FeatureInspection;
+import io.coxswain.api.peer.ForwardReply;
+import io.coxswain.api.peer.ForwardRequest;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.peer.HealthLinks;
+import io.coxswain.server.cluster.timing.Deadlines;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Checks that full-size packets reach one member: it sends a small request, and then a large one on the same connection. Any response
+/// counts, so members of every release can be probed.
+final class MtuProbe {
+
+  private static final long INTERVAL_MILLIS = 8000;
+  private static final ForwardRequest SMALL = request(0);
+
+  /// Larger than a jumbo frame.
+  private static final ForwardRequest LARGE = request(9216);
+
+  /// One failure may be a pause of either member.
+  private static final int FAILURES_FOR_FINDING = 2;
+
+  private enum Result {
+    PASSED,
+    SMALL_LOST,
+    LARGE_LOST
+  }
+
+  private final long peer;
+  private final HealthLinks links;
+  private final Deadlines deadlines;
+  private final Clock clock;
+  private @Nullable CompletableFuture<Result> running;
+  private long dueMillis;
+  private boolean passed;
+  private int failures;
+
+  MtuProbe(long peer, HealthLinks links, Deadlines deadlines, Clock clock) {
+    this.peer = peer;
+    this.links = links;
+    this.deadlines = deadlines;
+    this.clock = clock;
+  }
+
+  private static ForwardRequest request(int paddingBytes) {
+    return ForwardRequest.newBuilder()
+        .setFeatureInspection(FeatureInspection.getDefaultInstance())
+        .setPadding(ByteString.copyFrom(new byte[paddingBytes]))
+        .build();
+  }
+
+  /// Takes the result of a finished probe, and starts the next one if it is due or `urgent`.
+  void update(long nowMillis, boolean urgent) {
+    if (running != null && running.isDone()) {
+      Result result = running.join();
+      running = null;
+      passed = result == Result.PASSED;
+      if (passed) {
+        failures = 0;
+      } else if (result == Result.LARGE_LOST || failures > 0) {
+        // After a failure the connection is new, and its TLS handshake can need full-size packets.
+        failures++;
+      }
+      dueMillis = nowMillis + (passed ? INTERVAL_MILLIS : deadlines.progress().toMillis());
+    }
+    if (running == null && (urgent || nowMillis >= dueMillis)) {
+      running = start();
+    }
+  }
+
+  private CompletableFuture<Result> start() {
+    long startNanos = clock.nanoTime();
+    return links
+        .forward(peer, SMALL, deadlines.call(peer))
+        .thenCompose(_ ->
+            sendLarge(Duration.ofNanos(clock.nanoTime() - startNanos))
+                .handle((_, failure) -> failure == null ? Result.PASSED : Result.LARGE_LOST))
+        .exceptionally(_ -> Result.SMALL_LOST);
+  }
+
+  private CompletableFuture<ForwardReply> sendLarge(Duration small) {
+    return links.forward(peer, LARGE, deadlines.fullSizeProbe(small));
+  }
+
+  /// Forgets all results, because the link drops small packets too.
+  void reset() {
+    running = null;
+    dueMillis = 0;
+    passed = false;
+    failures = 0;
+  }
+
+  /// Whether the newest probe has passed. It is false while a probe is under way.
+  boolean hasPassed() {
+    return passed && running == null;
+  }
+
+  boolean isFailing() {
+    return failures > 0;
+  }
+
+  boolean failsRepeatedly() {
+    return failures >= FAILURES_FOR_FINDING;
+  }
+}

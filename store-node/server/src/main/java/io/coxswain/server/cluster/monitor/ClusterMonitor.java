@@ -1,0 +1,314 @@
+package io.coxswain.server.cluster.monitor;
+
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
+import io.coxswain.api.membership.ClusterVersionSetRequest;
+import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.raft.Bytes;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.base.config.ApiVersion;
+import io.coxswain.server.base.lane.Lane;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import io.coxswain.server.cluster.consensus.ConsensusView;
+import io.coxswain.server.cluster.consensus.RequestProposer;
+import io.coxswain.server.cluster.state.AppliedState;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The lane for the cluster's background tasks. It checks twice a second, and repeats proposals
+/// that were lost. Its tasks are:
+///
+/// - Publish this member's attributes.
+/// - Replicate the initial timeouts, cluster version and feature level.
+/// - Clear the NOSPACE alarms of removed members.
+/// - Count the history of new tenants.
+/// - Close the streams that require a leader when there is none.
+public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
+  private static final long ROUND_NANOS = 500_000_000L;
+
+  /// Streams that require a leader are closed after this many election timeouts without one, as in
+  /// etcd.
+  private static final int LEADERLESS_ELECTIONS = 3;
+
+  /// A new cluster raises its feature level well within this time.
+  private static final long LEVEL_WAIT_NANOS = 30_000_000_000L;
+
+  private final Mailbox<Event> mailbox;
+  private final Mailbox<ConsensusEvent> consensus;
+  private final Context member;
+  private final Clock clock;
+  private final CompletableFuture<Void> published = new CompletableFuture<>();
+  private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+  private int publishesInFlight;
+  private long publishedAtNanos;
+  private long republishDelayNanos = ROUND_NANOS;
+  private boolean siteWarned;
+  private boolean catchingUp;
+  private boolean readConfirmed;
+  private boolean countingHistory;
+  private long actingTerm;
+  private long roundAtNanos = Long.MAX_VALUE;
+
+  /// The events of this lane.
+  public sealed interface Event {
+    /// Every lane has started.
+    record Begin() implements Event {}
+
+    /// This member acts as the leader of `term`.
+    record Led(long term) implements Event {}
+
+    /// This member has lost leadership.
+    record Deposed() implements Event {}
+
+    /// A proposal of this member's attributes was applied, or failed.
+    record Announced(boolean applied) implements Event {}
+
+    /// The linearizable read at startup succeeded, or failed.
+    record Read(boolean confirmed) implements Event {}
+
+    /// A step of counting the history of new tenants was applied, or failed.
+    record HistoryCounted(boolean applied) implements Event {}
+  }
+
+  /// The monitor's dependencies.
+  ///
+  /// @param configured the timeouts to replicate if the cluster has none yet
+  /// @param endStreamsThatRequireLeader see `ClientApi`
+  public record Context(
+      long id,
+      OwnAttributes attributes,
+      Timing configured,
+      RequestProposer requests,
+      AppliedState state,
+      FeatureLevels levels,
+      Supplier<ConsensusView> view,
+      Runnable endStreamsThatRequireLeader) {}
+
+  public ClusterMonitor(
+      Mailbox<Event> mailbox, Mailbox<ConsensusEvent> consensus, Context member, Clock clock) {
+    this.mailbox = mailbox;
+    this.consensus = consensus;
+    this.member = member;
+    this.clock = clock;
+  }
+
+  public OwnAttributes attributes() {
+    return member.attributes();
+  }
+
+  /// Completes when this member has applied the attributes that it published at startup.
+  public CompletableFuture<Void> published() {
+    return published;
+  }
+
+  /// Completes when this member has applied everything that was committed when it started. If it
+  /// reaches no quorum within the request timeout, its local commit index is enough, so that
+  /// administrators can inspect its status and data during the outage.
+  public CompletableFuture<Void> caughtUp() {
+    return caughtUp;
+  }
+
+  @Override
+  public void on(Event event) {
+    switch (event) {
+      case Event.Begin() -> roundAtNanos = clock.nanoTime();
+      case Event.Led(long term) -> {
+        actingTerm = term;
+        runLeaderTasks();
+      }
+      case Event.Deposed() -> actingTerm = 0;
+      case Event.Announced(boolean applied) -> {
+        publishesInFlight--;
+        if (applied) {
+          published.complete(null);
+        }
+      }
+      case Event.HistoryCounted(boolean applied) -> {
+        countingHistory = false;
+        if (applied) {
+          countTenantHistory();
+        }
+      }
+      case Event.Read(boolean confirmed) -> {
+        catchingUp = false;
+        readConfirmed |= confirmed;
+        if (confirmed || member.state().appliedMetadata().index() >= member.view().get().commit()) {
+          caughtUp.complete(null);
+        }
+      }
+    }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return roundAtNanos;
+  }
+
+  @Override
+  public void onDeadline() {
+    roundAtNanos = clock.nanoTime() + ROUND_NANOS;
+    if (!published.isDone() && publishesInFlight == 0) {
+      publish();
+    } else if (!published.isDone() && isPublishOverdue()) {
+      republishDelayNanos *= 2;
+      publish();
+    } else if (published.isDone() && publishesInFlight == 0) {
+      publishSite();
+    }
+    if (!caughtUp.isDone() && !catchingUp) {
+      catchUp();
+    }
+    runLeaderTasks();
+    countTenantHistory();
+    endStreamsIfLeaderless();
+  }
+
+  /// Catches up with a linearizable read, which waits for all earlier commits. Unlike a proposal,
+  /// it needs no disk space.
+  private void catchUp() {
+    catchingUp = true;
+    var _ =
+        member
+            .requests()
+            .linearizable()
+            .whenComplete((_, failure) -> mailbox.offerUrgent(new Event.Read(failure == null)));
+  }
+
+  /// Whether to publish again without waiting for the request to time out. A starting member may
+  /// learn of the leader before its own link to it is up, and then its forwarded proposal is
+  /// dropped. After a successful read, the member is neither partitioned nor lagging, so a
+  /// duplicate is harmless.
+  private boolean isPublishOverdue() {
+    return readConfirmed
+        && member.view().get().leader() != member.id()
+        && clock.nanoTime() - publishedAtNanos >= republishDelayNanos;
+  }
+
+  /// Publishes the site if it is missing. The first proposal omits it if the feature level is too
+  /// low, as in every new cluster.
+  private void publishSite() {
+    OwnAttributes attributes = member.attributes();
+    if (attributes.isSiteUnsupportedAt(level())) {
+      if (!siteWarned && clock.nanoTime() - publishedAtNanos > LEVEL_WAIT_NANOS) {
+        siteWarned = true;
+        LOG.warn(
+            "--site has no effect on the cluster below feature level 2; raise the level as"
+                + " docs/upgrade.md describes");
+      }
+    } else if (member.state().appliedMetadata().members().members().stream()
+        .anyMatch(one -> one.id() == member.id() && !one.site().equals(attributes.site()))) {
+      publish();
+    }
+  }
+
+  private FeatureLevel level() {
+    return member.state().appliedMetadata().features().level();
+  }
+
+  private void publish() {
+    publishesInFlight++;
+    publishedAtNanos = clock.nanoTime();
+    ClusterMemberAttrSetRequest announcement =
+        ClusterMemberAttrSetRequest.newBuilder()
+            .setMemberID(member.id())
+            .setMemberAttributes(member.attributes().forLevel(level()))
+            .build();
+    var _ =
+        member
+            .requests()
+            .propose(RequestKind.CLUSTER_MEMBER_ATTR_SET, announcement)
+            .whenComplete((_, failure) -> {
+              if (failure != null && !published.isDone()) {
+                LOG.atWarn()
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("failed to publish this member's attributes to the cluster; retrying");
+              }
+              mailbox.offerUrgent(new Event.Announced(failure == null));
+            });
+    LOG.debug("publishing this member's attributes to the cluster");
+  }
+
+  private void runLeaderTasks() {
+    member.levels().maintain(actingTerm != 0);
+    if (actingTerm == 0) {
+      return;
+    }
+    if (member.state().appliedMetadata().timing().current().epoch() == 0) {
+      Timing first = member.configured();
+      propose(
+          new Payload.Retiming(
+              new Timing(1, first.heartbeatNanos(), first.electionNanos(), first.jitterNanos()),
+              Bytes.EMPTY));
+    }
+    if (member.state().clusterVersion().isEmpty()) {
+      propose(
+          RequestKind.CLUSTER_VERSION_SET,
+          ClusterVersionSetRequest.newBuilder().setVer(ApiVersion.CLUSTER).build());
+    }
+    member.state().alarms().stream()
+        .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
+        .filter(alarm -> member.state().appliedMetadata().members().isRemoved(alarm.getMemberID()))
+        .forEach(this::disarm);
+  }
+
+  /// The leader proposes one step at a time, so that the requests of clients are applied between the steps.
+  private void countTenantHistory() {
+    if (actingTerm == 0 || countingHistory || !member.state().tenantSpace().isCounting()) {
+      return;
+    }
+    countingHistory = true;
+    var _ =
+        member
+            .requests()
+            .propose(RequestKind.TENANT, TenantChange.newBuilder().setCountHistory(true).build())
+            .whenComplete(
+                (_, failure) -> mailbox.offerUrgent(new Event.HistoryCounted(failure == null)));
+  }
+
+  /// Clears the NOSPACE alarm of a removed member. As in etcd, an alarm for an ID that was never a
+  /// member must be cleared by whoever raised it.
+  private void disarm(AlarmMember orphaned) {
+    LOG.atInfo()
+        .addKeyValue("member", MemberId.format(orphaned.getMemberID()))
+        .log("disarmed the NOSPACE alarm of a removed member");
+    propose(
+        RequestKind.ALARM,
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+            .setMemberID(orphaned.getMemberID())
+            .setAlarm(AlarmType.NOSPACE)
+            .build());
+  }
+
+  private void propose(RequestKind kind, MessageLite request) {
+    propose(member.requests().leaderCommand(kind, request));
+  }
+
+  private void propose(Payload payload) {
+    consensus.offer(new ConsensusEvent.ProposeAsLeader(actingTerm, List.of(payload)));
+  }
+
+  private void endStreamsIfLeaderless() {
+    ConsensusView view = member.view().get();
+    boolean leaderless =
+        view.leader() == 0
+            && clock.nanoTime() - view.leaderSinceNanos()
+                > LEADERLESS_ELECTIONS * view.electionNanos();
+    if (leaderless) {
+      member.endStreamsThatRequireLeader().run();
+    }
+  }
+}

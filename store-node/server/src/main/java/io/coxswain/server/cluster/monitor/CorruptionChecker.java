@@ -1,0 +1,204 @@
+package io.coxswain.server.cluster.monitor;
+
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.base.config.NodeConfig.Checks;
+import io.coxswain.server.base.lane.Lane;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.forward.PeerCalls;
+import io.coxswain.server.statemachine.contract.Hashes;
+import io.coxswain.server.statemachine.contract.Proposals;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import io.coxswain.server.storage.mvcc.HashAnswer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The lane that compares the members' data hashes while this member is the leader. It compares all
+/// data every `--corrupt-check-time`. With the feature gate `CompactHashCheck`, it also compares
+/// once at each compacted revision. A member that differs gets the CORRUPT alarm, which blocks
+/// reads and writes through the Raft log. Source: etcd `server/etcdserver/corrupt.go`.
+///
+/// A comparison that lacks a member's hash is repeated at the next check.
+public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
+  private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecker.class);
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Mailbox<Event> mailbox;
+  private final Context member;
+  private final Checks checks;
+  private final Clock clock;
+  private boolean comparing;
+  private long nextFullCheckNanos;
+  private long nextCompactedCheckNanos;
+  private long comparedCompaction;
+
+  /// The events of this lane.
+  public sealed interface Event {
+    /// The result of a comparison, which is empty if this member could not hash its own data.
+    ///
+    /// @param compaction the compacted revision that was compared, or 0 for all data
+    record Compared(long compaction, Optional<HashComparison> found) implements Event {}
+  }
+
+  /// The checker's dependencies.
+  ///
+  /// @param hashes hashes this member's data
+  public record Context(
+      long id,
+      BooleanSupplier isLeader,
+      Hashes hashes,
+      PeerCalls peers,
+      Proposals proposals,
+      Facts facts) {}
+
+  /// The replicated state that the checker reads.
+  ///
+  /// @param members the IDs of all members
+  /// @param alarms the active alarms
+  /// @param compactedRevision the latest compacted revision; 0 or less if there is none
+  public record Facts(
+      Supplier<List<Long>> members,
+      Supplier<List<AlarmMember>> alarms,
+      Supplier<Long> compactedRevision) {}
+
+  public CorruptionChecker(Mailbox<Event> mailbox, Context member, Checks checks, Clock clock) {
+    this.mailbox = mailbox;
+    this.member = member;
+    this.checks = checks;
+    this.clock = clock;
+    this.nextFullCheckNanos = clock.nanoTime() + checks.every().toNanos();
+    this.nextCompactedCheckNanos = clock.nanoTime() + checks.compactedEvery().toNanos();
+  }
+
+  /// Hashes this member's data, and asks all other members for their hashes at the same revision.
+  /// Fails if the local hash fails.
+  ///
+  /// @param revision the revision to compare, or 0 for the current one
+  public CompletableFuture<HashComparison> compare(long revision) {
+    long began = clock.nanoTime();
+    return member
+        .hashes()
+        .hashKv(revision)
+        .thenCompose(ours -> collectPeerHashes(ours, Duration.ofNanos(clock.nanoTime() - began)));
+  }
+
+  private CompletableFuture<HashComparison> collectPeerHashes(HashAnswer ours, Duration took) {
+    List<Long> members = member.facts().members().get();
+    Map<Long, HashAnswer> hashesByMember = new ConcurrentHashMap<>(Map.of(member.id(), ours));
+    CompletableFuture<?>[] calls =
+        members.stream()
+            .filter(id -> id != member.id())
+            .map(id ->
+                member
+                    .peers()
+                    .hash(id, ours.hashRevision(), took)
+                    .handle((hash, failure) -> {
+                      if (failure == null) {
+                        hashesByMember.put(id, hash);
+                      }
+                      return id; // Ignore a member that is down, lags, or has compacted further.
+                    }))
+            .toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(calls)
+        .thenApply(_ -> new HashComparison(members.size(), hashesByMember));
+  }
+
+  @Override
+  public void on(Event event) {
+    switch (event) {
+      case Event.Compared(long compaction, Optional<HashComparison> found) -> {
+        comparing = false;
+        found.ifPresent(comparison -> onCompared(compaction, comparison));
+      }
+    }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    if (comparing) {
+      return NEVER;
+    }
+    boolean all = !checks.every().isZero();
+    if (all && checks.compacted()) {
+      return nextFullCheckNanos - nextCompactedCheckNanos < 0
+          ? nextFullCheckNanos
+          : nextCompactedCheckNanos;
+    }
+    return all ? nextFullCheckNanos : checks.compacted() ? nextCompactedCheckNanos : NEVER;
+  }
+
+  @Override
+  public void onDeadline() {
+    long now = clock.nanoTime();
+    if (!checks.every().isZero() && now - nextFullCheckNanos >= 0) {
+      nextFullCheckNanos = now + checks.every().toNanos();
+      startComparison(0);
+    } else {
+      nextCompactedCheckNanos = now + checks.compactedEvery().toNanos();
+      long compacted = member.facts().compactedRevision().get();
+      if (compacted > comparedCompaction) {
+        startComparison(compacted);
+      }
+    }
+  }
+
+  private void startComparison(long compaction) {
+    if (!member.isLeader().getAsBoolean()) {
+      return;
+    }
+    comparing = true;
+    var _ =
+        compare(compaction)
+            .handle((comparison, failure) ->
+                mailbox.offerUrgent(
+                    new Event.Compared(
+                        compaction, failure == null ? Optional.of(comparison) : Optional.empty())));
+  }
+
+  private void onCompared(long compaction, HashComparison comparison) {
+    comparison.corruptMembers().forEach(corruptId -> raiseCorruptAlarm(corruptId, comparison));
+    if (comparison.isComplete()) {
+      comparedCompaction = Math.max(comparedCompaction, compaction);
+      LOG.atDebug()
+          .addKeyValue("members", comparison.memberCount())
+          .log("compared the members' data hashes");
+    }
+  }
+
+  private void raiseCorruptAlarm(long corruptId, HashComparison comparison) {
+    LOG.atError()
+        .addKeyValue(
+            "member",
+            corruptId == HashComparison.WHOLE_CLUSTER ? "unknown" : MemberId.format(corruptId))
+        .addKeyValue("hashes", comparison.hashes())
+        .log(
+            corruptId == HashComparison.WHOLE_CLUSTER
+                ? "members have different data at one revision, and no majority agrees"
+                : "a member's data differs from that of the majority");
+    AlarmMember alarm =
+        AlarmMember.newBuilder().setMemberID(corruptId).setAlarm(AlarmType.CORRUPT).build();
+    if (!member.facts().alarms().get().contains(alarm)) {
+      var _ =
+          member
+              .proposals()
+              .propose(
+                  RequestKind.ALARM,
+                  AlarmRequest.newBuilder()
+                      .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                      .setMemberID(corruptId)
+                      .setAlarm(AlarmType.CORRUPT)
+                      .build());
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.coxswain.server.cluster.monitor;
+
+import io.coxswain.raft.quorum.Quorum;
+import io.coxswain.server.storage.mvcc.HashAnswer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Compares the members' hashes to find corrupt members. Hashes are comparable only if they have
+/// the same revision and the same compacted revision.
+///
+/// A member that differs from a majority of all members is corrupt. If no majority agrees, the
+/// whole cluster is suspect. etcd uses this rule for compacted revisions, but blames the follower
+/// in its periodic check (`corrupt.go`).
+///
+/// @param memberCount the size of the cluster, including members that did not respond
+/// @param hashes the hashes, by member ID
+record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
+  /// The member ID in an alarm that concerns the whole cluster.
+  static final long WHOLE_CLUSTER = 0;
+
+  HashComparison {
+    hashes = Map.copyOf(hashes);
+  }
+
+  /// Whether every member responded and all hashes are comparable.
+  boolean isComplete() {
+    return hashes.size() == memberCount
+        && hashes.values().stream().map(HashComparison::scope).distinct().count() == 1;
+  }
+
+  /// Members whose data is wrong, or [#WHOLE_CLUSTER]; empty if none is known to differ.
+  Set<Long> corruptMembers() {
+    Set<Long> corrupt = new TreeSet<>();
+    hashes.values().stream()
+        .map(HashComparison::scope)
+        .distinct()
+        .forEach(scope -> corrupt.addAll(corruptMembers(scope)));
+    return corrupt;
+  }
+
+  /// Whether another member's comparable hash differs from that of the given member.
+  boolean differs(long memberId) {
+    HashAnswer own = hashes.get(memberId);
+    return own != null
+        && hashes.values().stream()
+            .anyMatch(other -> scope(other).equals(scope(own)) && other.hash() != own.hash());
+  }
+
+  /// Each member's hash, with IDs and hashes as etcdctl prints them.
+  String describe() {
+    return new TreeMap<>(hashes)
+        .entrySet().stream()
+            .map(answer ->
+                "%x has hash %s at revision %d (compacted %d)"
+                    .formatted(
+                        answer.getKey(),
+                        Integer.toUnsignedString(answer.getValue().hash()),
+                        answer.getValue().hashRevision(),
+                        answer.getValue().compactRevision()))
+            .collect(Collectors.joining(", "));
+  }
+
+  private Set<Long> corruptMembers(Scope scope) {
+    Map<Integer, List<Long>> byHash =
+        hashes.entrySet().stream()
+            .filter(answer -> scope(answer.getValue()).equals(scope))
+            .collect(
+                Collectors.groupingBy(
+                    answer -> answer.getValue().hash(),
+                    TreeMap::new,
+                    Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+    if (byHash.size() <= 1) {
+      return Set.of();
+    }
+    int quorum = Quorum.of(memberCount);
+    boolean majorityAgrees = byHash.values().stream().anyMatch(same -> same.size() >= quorum);
+    return majorityAgrees
+        ? byHash.values().stream()
+            .filter(same -> same.size() < quorum)
+            .flatMap(List::stream)
+            .collect(Collectors.toSet())
+        : Set.of(WHOLE_CLUSTER);
+  }
+
+  private static Scope scope(HashAnswer answer) {
+    return new Scope(answer.hashRevision(), answer.compactRevision());
+  }
+
+  /// The revisions that a hash covers.
+  private record Scope(long revision, long compactRevision) {}
+}

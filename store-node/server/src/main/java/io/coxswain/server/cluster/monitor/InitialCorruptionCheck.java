@@ -1,0 +1,53 @@
+package io.coxswain.server.cluster.monitor;
+
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Compares data hashes before a member serves clients, if the feature gate `InitialCorruptCheck`
+/// is on. As in etcd, a single mismatch stops the member, and members that do not respond are
+/// ignored.
+public final class InitialCorruptionCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(InitialCorruptionCheck.class);
+
+  private InitialCorruptionCheck() {}
+
+  /// Waits for the comparison.
+  ///
+  /// @throws StoreFault `STATE_DIFFERS`
+  public static void require(
+      long memberId, CompletableFuture<HashComparison> compared, Duration timeout)
+      throws InterruptedException {
+    try {
+      HashComparison comparison = compared.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      if (comparison.differs(memberId)) {
+        throw new StoreFault(
+            FaultCode.STATE_DIFFERS,
+            "This member refuses to serve clients",
+            "its data differs from that of another member: " + comparison.describe(),
+            "Nothing was changed. Stop the member whose hash differs from the majority, and start"
+                + " all others. Then remove it and add a new one with an empty data directory. For"
+                + " a hash that is missing here, run etcdctl endpoint hashkv --cluster"
+                + " --rev=REVISION.");
+      }
+      LOG.atInfo()
+          .addKeyValue("answered", comparison.hashes().size())
+          .addKeyValue("members", comparison.memberCount())
+          .log(
+              "initial corruption check passed: the data matches that of the members that"
+                  + " responded");
+    } catch (ExecutionException | TimeoutException notCompared) {
+      LOG.atWarn()
+          .addKeyValue("reason", String.valueOf(notCompared.getMessage()))
+          .log(
+              "initial corruption check could not compare this member's data with the other"
+                  + " members");
+    }
+  }
+}

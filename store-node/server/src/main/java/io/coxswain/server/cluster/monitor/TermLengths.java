@@ -1,0 +1,28 @@
+package io.coxswain.server.cluster.monitor;
+
+/// Measures how long the previous two leaders' terms lasted, as observed by this member.
+final class TermLengths {
+
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  private long term;
+  private long beganNanos;
+  private long lastNanos = UNKNOWN;
+  private long beforeLastNanos = UNKNOWN;
+
+  /// A leader of `newTerm` is known.
+  void onLeader(long newTerm, long nowNanos) {
+    if (newTerm > term) {
+      beforeLastNanos = lastNanos;
+      lastNanos = term == 0 ? UNKNOWN : nowNanos - beganNanos;
+      term = newTerm;
+      beganNanos = nowNanos;
+    }
+  }
+
+  /// The longer of the previous two terms, so that one short term does not count as instability. It
+  /// is `Long.MAX_VALUE` until both are known.
+  long recentNanos() {
+    return Math.max(lastNanos, beforeLastNanos);
+  }
+}

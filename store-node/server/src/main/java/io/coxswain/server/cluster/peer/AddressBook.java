@@ -1,0 +1,78 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.Route;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The peer URLs of the other members. They come from this member's own member list, and from
+/// connecting peers whose list is newer.
+///
+/// A member that was down for a long time may know none of the current members. Without the new
+/// leader's address it could not respond, and would never catch up. etcd learns callers' addresses
+/// too (`rafthttp`, header `X-PeerURLs`). Thread-safe.
+public final class AddressBook {
+  /// Exceeds any cluster's size. It bounds the connections caused by a caller that keeps changing
+  /// its member ID.
+  private static final int CALLERS_MAX = 32;
+
+  private final PeerIdentity self;
+  private final Map<Long, Caller> callers = new HashMap<>();
+  private Map<Long, List<URI>> members = Map.of();
+  private long membershipIndex;
+
+  private record Caller(long membershipIndex, List<URI> addresses) {}
+
+  public AddressBook(PeerIdentity self) {
+    this.self = self;
+  }
+
+  /// Sets the member list, which includes this member. Drops the addresses learned from callers
+  /// whose list is not newer.
+  public synchronized void update(long index, Map<Long, List<URI>> addresses) {
+    membershipIndex = index;
+    members = Map.copyOf(addresses);
+    callers.values().removeIf(caller -> caller.membershipIndex <= index);
+  }
+
+  /// Learns the addresses of a peer that opened a stream, if its member list is newer. Returns
+  /// whether they changed.
+  public synchronized boolean learnFrom(Route route) {
+    long id = route.getFromId();
+    boolean newer = route.getMembershipIndex() > membershipIndex && route.getPeerUrlsCount() > 0;
+    if (!newer || (callers.size() >= CALLERS_MAX && !callers.containsKey(id))) {
+      return false;
+    }
+    try {
+      List<URI> addresses = route.getPeerUrlsList().stream().map(URI::create).toList();
+      boolean known = addresses.equals(others().get(id));
+      callers.put(id, new Caller(route.getMembershipIndex(), addresses));
+      return !known;
+    } catch (IllegalArgumentException _) {
+      return false; // Ignore an invalid URL. The member was unreachable before too.
+    }
+  }
+
+  /// The addresses of all other members, by member ID.
+  public synchronized Map<Long, List<URI>> others() {
+    Map<Long, List<URI>> others = new HashMap<>(members);
+    callers.forEach((id, caller) -> others.put(id, caller.addresses));
+    others.remove(self.memberId());
+    return others;
+  }
+
+  /// Drops all addresses and stops learning new ones.
+  synchronized void close() {
+    update(Long.MAX_VALUE, Map.of());
+  }
+
+  /// Builds the route that this member sends first on a stream to the member `to`.
+  public synchronized Route handshakeRoute(long to) {
+    Route.Builder route = self.routeTo(to).toBuilder().setMembershipIndex(membershipIndex);
+    members
+        .getOrDefault(self.memberId(), List.of())
+        .forEach(address -> route.addPeerUrls(address.toString()));
+    return route.build();
+  }
+}

@@ -1,0 +1,27 @@
+package io.coxswain.server.cluster.peer;
+
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The IP address from which each member's newest control stream came, for as long as that stream is open. Thread-safe.
+final class CallerAddresses {
+  private final Map<Long, Call> calls = new ConcurrentHashMap<>();
+
+  private record Call(IncomingStream stream, InetAddress address) {}
+
+  void opened(long member, IncomingStream stream, InetAddress address) {
+    calls.put(member, new Call(stream, address));
+  }
+
+  /// Removes the address only if it belongs to `stream`, because a restarted member's old stream
+  /// can end after its new one has opened.
+  void ended(long member, IncomingStream stream) {
+    calls.computeIfPresent(member, (_, call) -> call.stream.equals(stream) ? null : call);
+  }
+
+  Optional<InetAddress> of(long member) {
+    return Optional.ofNullable(calls.get(member)).map(Call::address);
+  }
+}

@@ -1,0 +1,88 @@
+package io.coxswain.server.cluster.peer;
+
+import io.netty.channel.EventLoop;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Dials the IP address from which a member has connected, as a fallback while the link to that
+/// member is down.
+///
+/// After a pod restarts, DNS caches serve its old address, or none, for up to 30 s. This dial runs
+/// in parallel with the dial by name, because the address may belong to a NAT gateway. For the same
+/// reason, its failure proves nothing about the member. Runs on the link's event loop.
+final class DialBack {
+  /// The name is dialed first, so a working name rarely costs a second connection. RFC 8305 suggests this delay.
+  private static final Duration HEAD_START = Duration.ofMillis(250);
+
+  private final EventLoop loop;
+  private final Supplier<Optional<InetAddress>> caller;
+  private final Function<InetAddress, LinkConnection> dial;
+  private @Nullable Future<?> scheduled;
+  private @Nullable LinkConnection connection;
+
+  /// @param caller the address to dial, if there is one
+  /// @param dial opens a connection, whose events the link passes on
+  DialBack(
+      EventLoop loop,
+      Supplier<Optional<InetAddress>> caller,
+      Function<InetAddress, LinkConnection> dial) {
+    this.loop = loop;
+    this.caller = caller;
+    this.dial = dial;
+  }
+
+  /// Dials soon, unless a dial to the same address is under way.
+  void start() {
+    if (scheduled == null) {
+      scheduled = loop.schedule(this::dialNow, HEAD_START.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void dialNow() {
+    scheduled = null;
+    Optional<InetAddress> address = caller.get();
+    if (connection == null || !connection.pinnedTo().equals(address)) {
+      abandon();
+      connection = address.map(dial).orElse(null);
+    }
+  }
+
+  boolean owns(LinkConnection other) {
+    return connection == other;
+  }
+
+  /// Transfers ownership of the connection to the link.
+  void release() {
+    connection = null;
+  }
+
+  /// Closes the connection if it has received nothing for longer than `silence`.
+  void expire(long nowNanos, Duration silence) {
+    if (connection != null && connection.silentNanos(nowNanos, true) > silence.toNanos()) {
+      abandon();
+    }
+  }
+
+  /// Closes the connection, but does not cancel a scheduled dial.
+  void abandon() {
+    LinkConnection last = connection;
+    connection = null;
+    if (last != null) {
+      last.close();
+    }
+  }
+
+  void stop() {
+    if (scheduled != null) {
+      scheduled.cancel(false);
+      scheduled = null;
+    }
+    abandon();
+  }
+}

@@ -1,0 +1,183 @@
+package io.coxswain.server.cluster.peer;
+
+import com.google.common.net.InetAddresses;
+import io.coxswain.server.base.platform.Sockets;
+import io.coxswain.server.base.tls.HandshakeReporter;
+import io.coxswain.server.base.tls.TlsContexts;
+import io.coxswain.server.base.world.Endpoint;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ReflectiveChannelFactory;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.handler.ssl.SslHandler;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
+
+/// Creates gRPC channels to members. Each channel serves one connection and is then discarded, so
+/// every dial resolves the name again and gRPC does not control reconnects.
+final class Dialer {
+  private static final int DEFAULT_PORT = 2380;
+
+  /// Replaces a URL that has no host. The name never resolves (RFC 6761), so the dial fails and the
+  /// member's next URL is tried.
+  private static final Endpoint UNRESOLVABLE = new Endpoint("no-host.invalid", DEFAULT_PORT);
+
+  private final OpenChannels channels = new OpenChannels();
+  private final PeerSettings settings;
+  private final Optional<TlsContexts> tls;
+
+  /// @param tls for https URLs
+  Dialer(PeerSettings settings, Optional<TlsContexts> tls) {
+
+    this.settings = settings;
+    this.tls = tls;
+  }
+
+  OpenChannels channels() {
+    return channels;
+  }
+
+  /// @param pinned supplies an IP address to use instead of DNS; queried before each lookup
+  /// @param group runs the channel's connection and calls
+  ManagedChannel channel(
+      URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
+    return channel(address, pinned, group, _ -> {});
+  }
+
+  /// @param sockets receives each TCP socket that the channel creates
+  ManagedChannel channel(
+      URI address,
+      Supplier<Optional<InetAddress>> pinned,
+      EventLoopGroup group,
+      Consumer<Channel> sockets) {
+    return channels.add(
+        configureTls(builder(address, sockets), address)
+            .setNameResolverArg(PeerNames.PINNED, pinned)
+            .eventLoopGroup(group)
+            .directExecutor()
+            .withOption(
+                ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                Math.toIntExact(settings.deadlines().connect().toMillis()))
+            .maxInboundMessageSize(settings.messageBytesMax())
+            .proxyDetector(_ -> null)
+            .disableRetry()
+            .disableServiceConfigLookUp()
+            .build());
+  }
+
+  /// Whether [#connect] can secure a connection as this URL requires.
+  boolean canConnect(URI address) {
+    return !Endpoint.isTls(address) || tls.isPresent();
+  }
+
+  /// Opens a TCP connection without gRPC, with the same TLS as a channel to `address`.
+  ChannelFuture connect(
+      URI address, InetSocketAddress remote, EventLoopGroup group, ChannelHandler... handlers) {
+    return new Bootstrap()
+        .group(group)
+        .channel(Sockets.clientChannelType(false))
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(
+            ChannelOption.CONNECT_TIMEOUT_MILLIS,
+            Math.toIntExact(settings.deadlines().connect().toMillis()))
+        .handler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel socket) {
+                if (Endpoint.isTls(address)) {
+                  socket.pipeline().addLast(tlsHandler(socket, endpoint(address)));
+                }
+                socket.pipeline().addLast(handlers);
+              }
+            })
+        .connect(remote);
+  }
+
+  private SslHandler tlsHandler(Channel socket, Endpoint member) {
+    SslHandler handler =
+        tls.orElseThrow().clientContext().newHandler(socket.alloc(), member.host(), member.port());
+    SSLParameters parameters = handler.engine().getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    handler.engine().setSSLParameters(parameters);
+    return handler;
+  }
+
+  /// The certificate behind a unix socket has to name the host of its URL, or `localhost` if that has only a path.
+  private static NettyChannelBuilder builder(URI address, Consumer<Channel> sockets) {
+    Optional<String> file = Endpoint.socketFile(address);
+    if (file.isEmpty()) {
+      ChannelFactory<Channel> tcp =
+          new ReflectiveChannelFactory<>(Sockets.clientChannelType(false));
+      return NettyChannelBuilder.forTarget(PeerNames.target(endpoint(address)))
+          .channelFactory(() -> {
+            Channel socket = tcp.newChannel();
+            sockets.accept(socket);
+            return socket;
+          });
+    }
+    DomainSocketAddress socket = new DomainSocketAddress(file.get());
+    return NettyChannelBuilder.forAddress(socket)
+        .channelType(Sockets.clientChannelType(true), DomainSocketAddress.class)
+        .withOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(socket))
+        .overrideAuthority(Objects.requireNonNullElse(address.getHost(), "localhost"));
+  }
+
+  /// Configures TLS. An https URL is never dialed in plaintext, even if this member has no
+  /// certificate.
+  private NettyChannelBuilder configureTls(NettyChannelBuilder builder, URI address) {
+    if (!Endpoint.isTls(address)) {
+      return builder.usePlaintext();
+    }
+    return tls.map(contexts ->
+            builder
+                .sslContext(contexts.clientContext())
+                .intercept(new HandshakeReporter(contexts, address.toString())))
+        .orElse(builder);
+  }
+
+  /// Whether the URL has a host name, as opposed to an IP address or a unix socket.
+  static boolean needsLookup(URI address) {
+    return Endpoint.socketFile(address).isEmpty()
+        && Endpoint.of(address)
+            .filter(given -> !InetAddresses.isInetAddress(given.host()))
+            .isPresent();
+  }
+
+  private static Endpoint endpoint(URI address) {
+    Endpoint given = Endpoint.of(address).orElse(UNRESOLVABLE);
+    return given.port() < 0 ? new Endpoint(given.host(), DEFAULT_PORT) : given;
+  }
+
+  /// Whether a dial failed with "Connection refused". This proves that the member's process is not
+  /// running, unlike a timeout, a missing route or a failed lookup.
+  static boolean isConnectionRefused(Throwable failure) {
+    @Nullable Throwable cause = failure;
+    while (cause != null) {
+      if (cause instanceof ConnectException && isRefusal(cause.getMessage())) {
+        return true;
+      }
+      cause = cause.getCause();
+    }
+    return false;
+  }
+
+  private static boolean isRefusal(@Nullable String message) {
+    return message != null && message.contains("Connection refused");
+  }
+}

@@ -1,0 +1,77 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.retry.Backoff;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Tries to replace a link's gRPC stream with plain frames. The gRPC stream stays in use unless the
+/// peer accepts the new connection. Confined to the link's event loop.
+final class FrameUpgrade {
+  /// The longest pause between attempts, in probe intervals.
+  private static final int PAUSE_INTERVALS_MAX = 1024;
+
+  private final long peer;
+  private final LinkContext context;
+  private final Backoff backoff;
+  private @Nullable LinkConnection attempt;
+  private int failures;
+  private Duration pause = Duration.ZERO;
+
+  FrameUpgrade(long peer, LinkContext context) {
+    this.peer = peer;
+    this.context = context;
+    Duration interval = context.settings().probeInterval();
+    this.backoff =
+        new Backoff(interval.multipliedBy(2), interval.multipliedBy(PAUSE_INTERVALS_MAX));
+  }
+
+  /// Called once in every probe interval while the link is up.
+  void tick(LinkConnection current, long nowNanos) {
+    if (attempt != null) {
+      if (attempt.silentNanos(nowNanos, true)
+          > context.settings().deadlines().redialTimeout().toNanos()) {
+        failed(Status.UNAVAILABLE.withDescription("it does not respond"));
+      }
+    } else if (pause.isPositive()) {
+      pause = pause.minus(context.settings().probeInterval());
+    } else {
+      current
+          .withFrames()
+          .ifPresent(next -> {
+            attempt = next;
+            next.open(context.addresses().handshakeRoute(peer));
+          });
+    }
+  }
+
+  boolean owns(LinkConnection connection) {
+    return connection == attempt;
+  }
+
+  /// The link has taken over the connection.
+  void succeeded() {
+    attempt = null;
+    failures = 0;
+  }
+
+  void failed(Status why) {
+    abandon();
+    pause = backoff.after(++failures);
+    context
+        .log()
+        .info(
+            "could not switch a peer connection to plain frames; it stays on gRPC",
+            peer,
+            Map.of("reason", String.valueOf(why.getDescription())));
+  }
+
+  void abandon() {
+    LinkConnection abandoned = attempt;
+    attempt = null;
+    if (abandoned != null) {
+      abandoned.close();
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.Envelope;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.cluster.peer.codec.EnvelopeCodec;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.TooLongFrameException;
+import java.io.IOException;
+import java.util.List;
+
+/// Writes and reads envelopes as plain frames.
+///
+/// The client first sends one byte that identifies the [Purpose] and cannot start a TLS or HTTP
+/// connection. A frame is a four-byte big-endian length, its bitwise complement, and that many
+/// bytes encoded by [EnvelopeCodec]. An empty frame asks the receiver to close the connection.
+final class Frames extends ByteToMessageDecoder {
+  private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+  /// The size limit of the first envelope, which holds only a route and comes from an unidentified
+  /// sender.
+  private static final int FIRST_BYTES_MAX = 64 << 10;
+
+  private final int messageBytesMax;
+  private int bytesMax = FIRST_BYTES_MAX;
+  private boolean ended;
+
+  Frames(int messageBytesMax) {
+    this.messageBytesMax = messageBytesMax;
+  }
+
+  static byte preface(Purpose purpose) {
+    return switch (purpose) {
+      case CONTROL -> (byte) 0xc5;
+      case APPEND -> (byte) 0xca;
+    };
+  }
+
+  static void write(Channel channel, Envelope envelope) {
+    write(channel, EnvelopeCodec.encode(envelope));
+  }
+
+  /// A failed write reaches the pipeline as an exception.
+  private static void write(Channel channel, byte[] body) {
+    ByteBuf frame = channel.alloc().ioBuffer(HEADER_BYTES + body.length);
+    var _ =
+        channel.write(
+            frame.writeInt(body.length).writeInt(~body.length).writeBytes(body),
+            channel.voidPromise());
+  }
+
+  static void writeEnd(Channel channel) {
+    write(channel, new byte[0]);
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    if (ended) {
+      in.skipBytes(in.readableBytes());
+      return;
+    }
+    if (in.readableBytes() < HEADER_BYTES) {
+      return;
+    }
+    int length = in.getInt(in.readerIndex());
+    if (length < 0 || ~length != in.getInt(in.readerIndex() + Integer.BYTES)) {
+      end(in);
+      out.add(EnvelopeCodec.DAMAGED);
+    } else if (length > bytesMax) {
+      end(in);
+      throw new TooLongFrameException(
+          "a peer message of %d bytes exceeds the limit of %d bytes".formatted(length, bytesMax));
+    } else if (length == 0) {
+      end(in);
+      var _ = context.close();
+    } else if (in.readableBytes() - HEADER_BYTES >= length) {
+      byte[] body = new byte[length];
+      in.skipBytes(HEADER_BYTES).readBytes(body);
+      bytesMax = messageBytesMax;
+      out.add(parse(body));
+    }
+  }
+
+  private void end(ByteBuf in) {
+    ended = true;
+    in.skipBytes(in.readableBytes());
+  }
+
+  private static Envelope parse(byte[] body) {
+    try {
+      Envelope envelope = EnvelopeCodec.decode(body);
+      return envelope.hasCrc32C() ? envelope : EnvelopeCodec.DAMAGED;
+    } catch (IOException malformed) {
+      return EnvelopeCodec.DAMAGED;
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.ForwardReply;
+import io.coxswain.api.peer.ForwardRequest;
+import io.coxswain.api.telemetry.HealthReport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/// The part of the peer network with which members check each other's health. Thread-safe; nothing blocks.
+public interface HealthLinks {
+
+  /// Sends the report to every member, and a keepalive on each idle append connection. Either may
+  /// be lost.
+  void broadcast(HealthReport report);
+
+  /// Returns each other member's signs of life since the previous call, by member ID.
+  Map<Long, Reception.Signs> takeSigns();
+
+  /// Sends a request to one member. Fails if there is no response in time.
+  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout);
+}

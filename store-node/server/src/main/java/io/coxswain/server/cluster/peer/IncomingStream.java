@@ -1,0 +1,206 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.Envelope;
+import io.coxswain.api.peer.Probe;
+import io.coxswain.api.peer.Route;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Message;
+import io.coxswain.server.base.wire.UnreadableEntry;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.cluster.peer.codec.Checksums;
+import io.coxswain.server.cluster.peer.codec.EnvelopeCodec;
+import io.coxswain.server.cluster.peer.codec.MessageDecoder;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Map;
+import java.util.Optional;
+
+/// A stream that a peer has opened. It delivers the peer's messages and echoes its probes. Runs on
+/// the connection's event loop.
+final class IncomingStream implements StreamObserver<Envelope> {
+  private final Purpose purpose;
+  private final PeerService service;
+  private final PeerIdentity self;
+  private final PeerHandler handler;
+  private final Clock clock;
+  private final LinkObserver observer;
+  private final Replies replies;
+  private final RateLimitedLog log;
+  private final CallerSocket.Origin origin;
+  private Route route = Route.getDefaultInstance();
+  private long peer = MemberId.NONE;
+  private boolean ended;
+
+  /// Set by the first envelope with a checksum. After that, a missing checksum counts as
+  /// corruption.
+  private boolean checksumRequired;
+
+  /// Sends responses to the peer that opened the stream.
+  interface Replies {
+    boolean isReady();
+
+    void send(Envelope envelope);
+
+    void end(Status why);
+  }
+
+  IncomingStream(
+      Purpose purpose,
+      CallerSocket.Origin origin,
+      PeerService service,
+      PeerIdentity self,
+      PeerHandler handler,
+      PeerTransport.World world,
+      Replies replies,
+      RateLimitedLog log) {
+    this.purpose = purpose;
+    this.service = service;
+    this.self = self;
+    this.handler = handler;
+    this.clock = world.clock();
+    this.observer = world.observer();
+    this.replies = replies;
+    this.log = log;
+    this.origin = origin;
+  }
+
+  @Override
+  public void onNext(Envelope envelope) {
+    if (ended) {
+      return;
+    }
+    long arrivedNanos = clock.nanoTime();
+    checksumRequired |= envelope.hasCrc32C();
+    if (checksumRequired != envelope.hasCrc32C() || EnvelopeCodec.isDamaged(envelope)) {
+      service.meter(peer).ifPresent(meter -> meter.recordChecksumFailure(arrivedNanos));
+      log.warn(
+          "received a peer message with a wrong checksum; closing the connection", peer, Map.of());
+      reject(Checksums.DAMAGED);
+      return;
+    }
+    if (peer == MemberId.NONE && !handshake(envelope)) {
+      return;
+    }
+    // The peer may have been removed, or the feature level raised, since this stream was opened.
+    Optional<Status> refusal = service.checkSender(route);
+    if (refusal.isPresent()) {
+      reject(refusal.get());
+      return;
+    }
+    observer.received(peer, envelope.getSerializedSize());
+    if (purpose == Purpose.CONTROL && !envelope.getCallerAddress().isEmpty()) {
+      origin
+          .addressBehindSidecar(envelope.getCallerAddress().toByteArray())
+          .ifPresent(address -> {
+            service.callers().opened(peer, this, address);
+            service.onHandshake(route);
+          });
+    }
+    if (envelope.hasMessage()) {
+      deliver(envelope);
+    }
+    if (envelope.hasProbe() || !envelope.hasMessage()) {
+      service.meter(peer).ifPresent(meter -> recordLiveness(meter.reception(), envelope));
+    }
+    if (envelope.hasProbe()) {
+      echo(envelope.getProbe(), arrivedNanos);
+    }
+  }
+
+  /// Records the peer's signs of life. It subscribes each time, because this member's own link to
+  /// the peer can be created after the stream.
+  private void recordLiveness(Reception reception, Envelope envelope) {
+    service.reads().subscribe(origin, () -> reception.recordArrival(purpose));
+    reception.recordArrival(purpose);
+    if (purpose == Purpose.CONTROL && envelope.hasProbe()) {
+      reception.setAppliedIndex(envelope.getProbe().getAppliedIndex());
+    }
+    if (envelope.hasHealth()) {
+      reception.setReport(envelope.getHealth());
+    }
+  }
+
+  private void echo(Probe probe, long arrivedNanos) {
+    Optional<LinkMeter> meter = service.meter(peer);
+    meter.ifPresent(known -> {
+      known.recordProbe(arrivedNanos, probe.getSettling());
+      service.progress().recordApplied(peer, route.getBootId(), probe.getAppliedIndex());
+    });
+    // Skip an echo that would be queued, because it would measure the queue and not the network.
+    if (replies.isReady()) {
+      replies.send(
+          Envelope.newBuilder()
+              .setProbe(
+                  Probe.newBuilder()
+                      .setEchoNanos(probe.getSentNanos())
+                      .setSettling(meter.isEmpty() || meter.get().isSettling())
+                      .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))
+              .build());
+    }
+  }
+
+  private boolean handshake(Envelope first) {
+    Optional<Status> refusal = service.check(first.getRoute());
+    if (refusal.isPresent()) {
+      reject(refusal.get());
+      return false;
+    }
+    route = first.getRoute();
+    peer = route.getFromId();
+    replies.send(
+        Envelope.newBuilder()
+            .setRoute(
+                self.routeTo(peer).toBuilder()
+                    .setCallerPort(origin.port())
+                    .setCallerProgress(service.progress().of(peer)))
+            .build());
+    if (purpose == Purpose.CONTROL) {
+      origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
+    }
+    service.onHandshake(route);
+    return true;
+  }
+
+  void end() {
+    ended = true;
+    service.callers().ended(peer, this);
+  }
+
+  private void reject(Status why) {
+    end();
+    replies.end(why);
+  }
+
+  private void deliver(Envelope envelope) {
+    try {
+      Message message = MessageDecoder.decode(envelope);
+      if (message.from() != peer || message.to() != self.memberId()) {
+        throw new UnreadableEntry(
+            "a message from %s to %s arrived on the stream of another pair of members"
+                .formatted(MemberId.format(message.from()), MemberId.format(message.to())));
+      }
+      handler.onMessage(purpose, message);
+    } catch (UnreadableEntry invalid) {
+      reportDropped(invalid);
+    }
+  }
+
+  void reportDropped(Throwable why) {
+    observer.unreadable(peer);
+    log.warn("dropped a peer message", peer, Map.of("reason", String.valueOf(why.getMessage())));
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    end();
+  }
+
+  @Override
+  public void onCompleted() {
+    if (!ended) {
+      end();
+      replies.end(Status.OK);
+    }
+  }
+}

@@ -1,0 +1,487 @@
+package io.coxswain.server.cluster.peer;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.peer.Envelope;
+import io.coxswain.api.peer.Route;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Message;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.cluster.peer.codec.Checksums;
+import io.coxswain.server.cluster.peer.codec.MessageEncoder;
+import io.grpc.Status;
+import io.netty.channel.EventLoop;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// An outgoing connection to one member for one [Purpose]. It reconnects whenever it breaks.
+///
+/// Any thread may call [#send(Message)]. Everything else runs on the link's event loop, so there
+/// are no locks. A link is *up* from the peer's handshake response until the first failure. While
+/// it is down, messages are dropped, because Raft retries the ones that matter.
+///
+/// The first redial is immediate. If the connection is refused or a different process responds, the
+/// old process is known to be dead after one round trip instead of a timeout. Later redials back
+/// off. While the link is down, [DialBack] also tries the address from which the peer has
+/// connected. Every dial uses gRPC. While the link is up, [FrameUpgrade] may replace the
+/// connection.
+final class Link {
+
+  private final long peer;
+  private final Purpose purpose;
+  private final LinkContext context;
+  private final EventLoop loop;
+  private final LinkListener listener;
+  private final SendQueue queue;
+  private final RedialDelay backoff;
+  private final LinkMeter meter;
+  private final AtomicBoolean drainScheduled = new AtomicBoolean();
+  private final DialBack dialBack;
+  private final FrameUpgrade upgrade;
+  private volatile boolean up;
+  private volatile Optional<InetAddress> pinnedTo = Optional.empty();
+
+  // The following fields are confined to the event loop.
+  private List<URI> addresses = List.of();
+  private int nextAddressIndex;
+  private @Nullable LinkConnection connection;
+
+  /// The connection being dialed after an address change. `connection` is used until it is up.
+  private @Nullable LinkConnection successor;
+
+  private boolean closed;
+  private boolean wasUp;
+  private long bootId;
+  private @Nullable Future<?> ticks;
+
+  /// Observes the state of a link. Called on the link's event loop.
+  interface LinkListener {
+    void onUp();
+
+    void onDown();
+
+    /// The peer process that this link was connected to has exited.
+    void onGone();
+
+    /// The other side says that this member was removed from the cluster.
+    void onRemoved();
+  }
+
+  Link(long peer, Purpose purpose, LinkContext context, LinkMeter meter, LinkListener listener) {
+    this.peer = peer;
+    this.purpose = purpose;
+    this.context = context;
+    this.loop = context.group(purpose).next();
+    this.listener = listener;
+    this.meter = meter;
+    this.queue =
+        new SendQueue(context.settings().waitingMax(), context.settings().waitingBytesMax());
+    this.backoff =
+        new RedialDelay(
+            context.settings().redialMin(), context.settings().redialMax(), context.randomness());
+    this.dialBack = new DialBack(loop, this::callerAddress, this::dialCaller);
+    this.upgrade = new FrameUpgrade(peer, context);
+  }
+
+  /// The link's IP address, if [DialBack] found it. It replaces the host of the member's first URL.
+  Optional<InetAddress> pinnedTo() {
+    return pinnedTo;
+  }
+
+  /// Starts a dial-back if the link is down, because the peer has connected and so is running.
+  void onPeerConnected() {
+    loop.execute(() -> {
+      if (!up && !closed && !addresses.isEmpty()) {
+        dialBack.start();
+      }
+    });
+  }
+
+  private Optional<InetAddress> callerAddress() {
+    return context.callers().of(peer).filter(_ -> Dialer.needsLookup(addresses.getFirst()));
+  }
+
+  private LinkConnection dialCaller(InetAddress caller) {
+    LinkConnection next =
+        new LinkConnection(this, context, purpose, addresses.getFirst(), Optional.of(caller));
+    next.open(context.addresses().handshakeRoute(peer));
+    return next;
+  }
+
+  /// Switches to the dial-back connection, which responded before the dial by name.
+  private void adoptDialBack(LinkConnection next, Route route) {
+    if (!isPeer(route)) {
+      dialBack.abandon();
+      return;
+    }
+    dialBack.release();
+    LinkConnection byName = connection;
+    connection = next;
+    if (byName != null) {
+      byName.close();
+    }
+    completeHandshake(next, route, context.clock().nanoTime());
+  }
+
+  /// Sets the addresses to dial in rotation. A working connection is used until its replacement is
+  /// up.
+  void connect(List<URI> next) {
+    loop.execute(() -> {
+      boolean first = addresses.isEmpty();
+      boolean keep = addresses.equals(next);
+      addresses = List.copyOf(next);
+      nextAddressIndex = 0;
+      if (first) {
+        scheduleTick();
+        dial();
+      } else if (!keep && up) {
+        dialSuccessor();
+      } else if (!keep) {
+        dialBack.abandon();
+        onBroken(connection, Status.CANCELLED.withDescription("its addresses have changed"));
+      }
+    });
+  }
+
+  /// Queues a message. Drops it and returns false if the link is down or its queue is full.
+  boolean send(Message message) {
+    if (!up || !queue.offer(message)) {
+      meter.sendFailed(1);
+      return false;
+    }
+    if (drainScheduled.compareAndSet(false, true)) {
+      loop.execute(this::drain);
+    }
+    return true;
+  }
+
+  /// Sends an envelope without a Raft message, unless the link is down or congested.
+  void sendEnvelope(Envelope.Builder envelope) {
+    loop.execute(() -> {
+      LinkConnection current = connection;
+      if (up && current != null && current.isReady()) {
+        send(current, envelope, purpose == Purpose.CONTROL);
+        current.flush();
+      }
+    });
+  }
+
+  /// Closes the link after flushing queued messages, because a removed member learns from the
+  /// leader's last append that its removal has committed.
+  void close() {
+    loop.execute(() -> {
+      closed = true;
+      dialBack.stop();
+      if (ticks != null) {
+        ticks.cancel(false);
+      }
+      drain();
+      LinkConnection last = connection;
+      connection = null;
+      if (last != null && up) {
+        closeGracefully(last);
+      } else if (last != null) {
+        last.close();
+      }
+      markDown();
+      dialSuccessor(); // On a closed link, this only closes the successor.
+    });
+  }
+
+  private void dial() {
+    if (closed || connection != null) {
+      return;
+    }
+    URI address = addresses.get(nextAddressIndex++ % addresses.size());
+    LinkConnection next = new LinkConnection(this, context, purpose, address, Optional.empty());
+    connection = next;
+    dialBack.start();
+    next.open(context.addresses().handshakeRoute(peer));
+  }
+
+  /// Dials a new address while the old connection stays in use, so that no queued message is lost.
+  private void dialSuccessor() {
+    upgrade.abandon();
+    LinkConnection before = successor;
+    if (before != null) {
+      before.close();
+    }
+    successor = null;
+    if (closed || !up) {
+      return;
+    }
+    LinkConnection next =
+        new LinkConnection(
+            this,
+            context,
+            purpose,
+            addresses.get(nextAddressIndex++ % addresses.size()),
+            Optional.empty());
+    successor = next;
+    next.open(context.addresses().handshakeRoute(peer));
+  }
+
+  /// Switches to the successor after its handshake. If a different process responded, the old
+  /// connection is treated as broken.
+  private void switchToSuccessor(LinkConnection next, Route route) {
+    LinkConnection before = connection;
+    long now = context.clock().nanoTime();
+    if (before == null || route.getBootId() != bootId || route.getFromId() != peer) {
+      onBroken(
+          before, Status.UNAVAILABLE.withDescription("another process responds at its address"));
+      completeHandshake(next, route, now);
+      return;
+    }
+    successor = null;
+    replace(before, next, route);
+  }
+
+  private void upgradeTo(LinkConnection next, Route route) {
+    if (connection != null && isPeer(route) && route.getBootId() == bootId) {
+      upgrade.succeeded();
+      replace(connection, next, route);
+    } else {
+      upgrade.failed(Status.UNAVAILABLE.withDescription("another process responds at its address"));
+    }
+  }
+
+  private void replace(LinkConnection before, LinkConnection next, Route route) {
+    connection = next;
+    next.onHandshake(route, context.clock().nanoTime());
+    pinnedTo = next.pinnedTo();
+    closeGracefully(before);
+    drain();
+  }
+
+  /// Closes a connection gracefully, or by force after the linger timeout.
+  private void closeGracefully(LinkConnection last) {
+    last.finish();
+    long linger = context.settings().deadlines().linger(peer).toNanos();
+    var _ = loop.schedule(last::close, linger, TimeUnit.NANOSECONDS);
+  }
+
+  private void drain() {
+    drainScheduled.set(false);
+    LinkConnection current = connection;
+    if (current == null || !up) {
+      return;
+    }
+    while (current.isReady()) {
+      Message message = queue.poll();
+      if (message == null) {
+        break;
+      }
+      send(
+          current,
+          MessageEncoder.encode(message),
+          current.shouldAttachProbe(context.clock().nanoTime()));
+    }
+    current.flush();
+  }
+
+  private void send(LinkConnection over, Envelope.Builder envelope, boolean probe) {
+    long now = context.clock().nanoTime();
+    meter.recordSent(over.send(envelope, probe, meter.isSettling(), now));
+  }
+
+  private void scheduleTick() {
+    long interval = context.settings().probeInterval().toNanos();
+    ticks = loop.scheduleAtFixedRate(this::tick, interval, interval, TimeUnit.NANOSECONDS);
+  }
+
+  /// Probes an idle connection, and closes one that does not respond.
+  private void tick() {
+    long now = context.clock().nanoTime();
+    dialBack.expire(now, context.settings().deadlines().redialTimeout());
+    LinkConnection current = connection;
+    if (closed || current == null) {
+      return;
+    }
+    if (up && purpose == Purpose.CONTROL) {
+      current.reportTcpInfo(meter, now);
+    }
+    if (current.silentNanos(now, queue.isEmpty())
+        > context.settings().deadlines().redialTimeout().toNanos()) {
+      onBroken(current, Status.UNAVAILABLE.withDescription("it does not respond"));
+    } else if (up && current.isProbeDue(now) && current.isReady()) {
+      send(current, Envelope.newBuilder(), true);
+      current.flush();
+    }
+    if (up && successor == null) {
+      upgrade.tick(current, now);
+    }
+  }
+
+  /// Resumes sending when the stream becomes writable.
+  void onReady(LinkConnection from) {
+    runOnLoop(() -> {
+      if (from == connection) {
+        drain();
+      }
+    });
+  }
+
+  void onEnvelope(LinkConnection from, Envelope envelope) {
+    runOnLoop(() -> {
+      if (from == successor && envelope.hasRoute()) {
+        switchToSuccessor(from, envelope.getRoute());
+      } else if (dialBack.owns(from)) {
+        adoptDialBack(from, envelope.getRoute());
+      } else if (upgrade.owns(from)) {
+        upgradeTo(from, envelope.getRoute());
+      } else if (from == connection) {
+        handleResponse(from, envelope);
+      }
+    });
+  }
+
+  private void handleResponse(LinkConnection from, Envelope envelope) {
+    long now = context.clock().nanoTime();
+    if (envelope.hasRoute() && !up) {
+      completeHandshake(from, envelope.getRoute(), now);
+    }
+    if (envelope.hasProbe()) {
+      long roundTrip = from.onEcho(envelope.getProbe(), now);
+      if (purpose == Purpose.CONTROL) {
+        if (meter.isLate(roundTrip)) {
+          from.reportTcpInfoAfterLateEcho(meter, now);
+        }
+        meter.recordEcho(now, roundTrip, envelope.getProbe().getSettling());
+      }
+    }
+  }
+
+  void onDamage(LinkConnection from) {
+    meter.recordChecksumFailure(context.clock().nanoTime());
+    onEnd(from, Checksums.DAMAGED);
+  }
+
+  void onEnd(LinkConnection from, Status status) {
+    runOnLoop(() -> {
+      if (from == successor) {
+        logFailure(from.address(), status);
+        var _ = loop.schedule(this::dialSuccessor, backoff.nextDelayNanos(), TimeUnit.NANOSECONDS);
+      } else if (dialBack.owns(from)) {
+        dialBack.abandon();
+      } else if (upgrade.owns(from)) {
+        upgrade.failed(status);
+      } else {
+        onBroken(from, status);
+      }
+    });
+  }
+
+  private boolean isPeer(Route route) {
+    return route.getFromId() == peer && route.getClusterId() == context.self().clusterId();
+  }
+
+  private void completeHandshake(LinkConnection from, Route route, long now) {
+    if (!isPeer(route)) {
+      onBroken(
+          from,
+          Refusal.of(
+              "member %s of cluster %s responds at its address"
+                  .formatted(
+                      MemberId.format(route.getFromId()), Long.toHexString(route.getClusterId()))));
+      return;
+    }
+    Optional<Status> conflict = context.self().levelConflict(route);
+    if (conflict.isPresent()) {
+      onBroken(from, conflict.get());
+      return;
+    }
+    context.handler().onOwnProgressReported(peer, route.getCallerProgress());
+    if (bootId != 0 && bootId != route.getBootId()) {
+      listener.onGone();
+    }
+    bootId = route.getBootId();
+    from.onHandshake(route, now);
+    dialBack.stop();
+    pinnedTo = from.pinnedTo();
+    backoff.reset();
+    queue.clear();
+    wasUp = true;
+    up = true;
+    if (purpose == Purpose.CONTROL) {
+      meter.markUp(now, bootId);
+      from.hiddenAddress()
+          .map(own -> Envelope.newBuilder().setCallerAddress(ByteString.copyFrom(own.getAddress())))
+          .ifPresent(address -> send(from, address, false));
+    }
+    Map<String, Object> fields = new HashMap<>(Map.of("stream", purpose));
+    from.pinnedTo().ifPresent(caller -> fields.put("address", caller.getHostAddress()));
+    context.log().info("connected to a member", peer, fields);
+    listener.onUp();
+  }
+
+  private void onBroken(@Nullable LinkConnection failed, Status status) {
+    if (failed == null || connection != failed) {
+      return;
+    }
+    connection = successor;
+    successor = null;
+    failed.close();
+
+    boolean first = wasUp;
+    wasUp = false;
+    markDown();
+    boolean refused = Dialer.isConnectionRefused(status.asException());
+    meter.reception().setRefusing(refused);
+    if (!first && refused && bootId != 0) {
+      bootId = 0;
+      listener.onGone();
+    }
+    if (Refusal.isRemoved(status)) {
+      listener.onRemoved();
+    }
+    logFailure(failed.address(), status);
+    if (!closed) {
+      long pause = first ? 0 : backoff.nextDelayNanos();
+      var _ = loop.schedule(this::dial, pause, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void markDown() {
+    upgrade.abandon();
+    if (up) {
+      up = false;
+      pinnedTo = Optional.empty();
+      int lost = queue.clear();
+      if (lost > 0) {
+        meter.sendFailed(lost);
+      }
+      if (purpose == Purpose.CONTROL) {
+        meter.markDown();
+      }
+      listener.onDown();
+    }
+  }
+
+  private void logFailure(URI address, Status status) {
+    Map<String, Object> fields = new HashMap<>();
+    fields.put("address", address);
+    fields.put("stream", purpose);
+    fields.put("reason", String.valueOf(status.getDescription()));
+    if (Refusal.isRefusal(status)) {
+      fields.put("remedy", "check --initial-cluster and the peer URLs of the members");
+      context.log().warn("cannot communicate with a member", peer, fields);
+    } else {
+      context.log().info("no connection to a member", peer, fields);
+    }
+  }
+
+  private void runOnLoop(Runnable task) {
+    if (loop.inEventLoop()) {
+      task.run();
+    } else {
+      loop.execute(task);
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.Envelope;
+import io.coxswain.api.peer.Probe;
+import io.coxswain.api.peer.Route;
+import io.coxswain.server.base.platform.TcpInfo;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.cluster.peer.codec.EnvelopeCodec;
+import io.coxswain.server.cluster.timing.Deadlines;
+import io.grpc.Status;
+import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+
+/// One TCP connection that carries one stream. Used on its link's event loop. It passes the
+/// stream's events to the link, which ignores those of a replaced connection.
+final class LinkConnection implements OutgoingStream.Listener {
+
+  /// The minimum time between probes. Each ReadIndex round sends a heartbeat, and an echo for each
+  /// would double its messages. The tuned heartbeat interval is at least twice this long.
+  private static final long PROBE_SPACING_NANOS = 10_000_000;
+
+  private final Link link;
+  private final LinkContext context;
+  private final Purpose purpose;
+  private final URI address;
+  private final Optional<InetAddress> pinnedTo;
+  private final OutgoingStream stream;
+  private final long dialledAtNanos;
+
+  /// The send times of the probes that have no echo yet, oldest first.
+  private final ArrayDeque<Long> unanswered = new ArrayDeque<>();
+
+  private long lastSentNanos;
+  private long lastProbeNanos;
+  private long lastHeardNanos;
+  private boolean handshakeDone;
+
+  /// The latest round-trip time.
+  private long roundTripNanos;
+
+  private TcpInfo lastTcpInfo = TcpInfo.NONE;
+
+  /// Whether the connection ends at the other member, and not at a proxy.
+  private boolean direct;
+
+  private final LossCounter losses;
+
+  /// @param pinnedTo the IP address to connect to, or empty to resolve the URL's host
+  LinkConnection(
+      Link link,
+      LinkContext context,
+      Purpose purpose,
+      URI address,
+      Optional<InetAddress> pinnedTo) {
+    this(
+        link,
+        context,
+        purpose,
+        address,
+        pinnedTo,
+        new GrpcStream(context, purpose, address, pinnedTo));
+  }
+
+  private LinkConnection(
+      Link link,
+      LinkContext context,
+      Purpose purpose,
+      URI address,
+      Optional<InetAddress> pinnedTo,
+      OutgoingStream stream) {
+    this.link = link;
+    this.context = context;
+    this.purpose = purpose;
+    this.address = address;
+    this.pinnedTo = pinnedTo;
+    this.stream = stream;
+    this.dialledAtNanos = context.clock().nanoTime();
+    this.losses = new LossCounter(dialledAtNanos);
+    this.lastHeardNanos = dialledAtNanos;
+    this.lastSentNanos = dialledAtNanos;
+    this.lastProbeNanos = dialledAtNanos - PROBE_SPACING_NANOS;
+  }
+
+  URI address() {
+    return address;
+  }
+
+  Optional<InetAddress> pinnedTo() {
+    return pinnedTo;
+  }
+
+  void open(Route route) {
+    stream.open(Envelope.newBuilder().setRoute(route).build(), this);
+  }
+
+  /// Creates a plain-frame connection to the same socket address, if this connection can be
+  /// upgraded. One through a proxy cannot, because the proxy may understand only HTTP/2.
+  Optional<LinkConnection> withFrames() {
+    Channel socket = stream.socket();
+    boolean allowed =
+        stream instanceof GrpcStream
+            && direct
+            && !context.handler().featureLevel().isBelow(FeatureLevel.TWO)
+            && context.dialer().canConnect(address);
+    return allowed && socket != null && socket.remoteAddress() instanceof InetSocketAddress remote
+        ? Optional.of(
+            new LinkConnection(
+                link,
+                context,
+                purpose,
+                address,
+                pinnedTo,
+                new FrameStream(context, purpose, address, remote)))
+        : Optional.empty();
+  }
+
+  void flush() {
+    stream.flush();
+  }
+
+  boolean isReady() {
+    return stream.isReady();
+  }
+
+  /// Writes an envelope, with a probe if requested, and returns its size in bytes.
+  ///
+  /// @param settling whether this member is starting or catching up
+  int send(Envelope.Builder envelope, boolean probe, boolean settling, long nowNanos) {
+    if (probe) {
+      envelope.setProbe(
+          Probe.newBuilder()
+              .setSentNanos(nowNanos)
+              .setSettling(settling)
+              .setAppliedIndex(context.handler().appliedIndex()));
+      unanswered.add(nowNanos);
+      lastProbeNanos = nowNanos;
+    }
+    lastSentNanos = nowNanos;
+    Envelope complete = envelope.build();
+    stream.write(complete);
+    return complete.getSerializedSize() + EnvelopeCodec.CHECKSUM_BYTES;
+  }
+
+  /// Records an echo and returns its round-trip time.
+  long onEcho(Probe echo, long nowNanos) {
+    lastHeardNanos = nowNanos;
+    losses.recordEcho(echo.getEchoNanos());
+    while (!unanswered.isEmpty() && unanswered.element() - echo.getEchoNanos() <= 0) {
+      unanswered.remove();
+    }
+    roundTripNanos =
+        Math.max(0, nowNanos - echo.getEchoNanos() - Math.max(0, echo.getEchoHeldNanos()));
+    return roundTripNanos;
+  }
+
+  /// Reports this connection's TCP_INFO to the meter. Retransmissions during a partition do not
+  /// count as packet loss, because no timeout could compensate for them.
+  void reportTcpInfo(LinkMeter meter, long nowNanos) {
+    TcpInfo before = lastTcpInfo;
+    lastTcpInfo = TcpInfo.of(stream.socket()).orElse(before);
+    if (before.backsOff() || lastTcpInfo.backsOff()) {
+      losses.skip(lastTcpInfo);
+      return;
+    }
+    meter.recordRetransmissions(nowNanos, losses.confirm(lastTcpInfo, nowNanos));
+    meter.recordTcpInfo(nowNanos, lastTcpInfo, direct);
+  }
+
+  /// Reports the kernel's round trip at once, before further acknowledgements smooth away the delay of a late echo.
+  void reportTcpInfoAfterLateEcho(LinkMeter meter, long nowNanos) {
+    TcpInfo.of(stream.socket()).ifPresent(info -> meter.recordTcpInfo(nowNanos, info, direct));
+  }
+
+  /// Whether the next message should carry a probe.
+  boolean shouldAttachProbe(long nowNanos) {
+    return purpose == Purpose.CONTROL
+        ? nowNanos - lastProbeNanos >= PROBE_SPACING_NANOS
+        : isProbeDue(nowNanos);
+  }
+
+  /// Whether a probe is due, because no message has carried one lately.
+  boolean isProbeDue(long nowNanos) {
+    boolean due = nowNanos - lastProbeNanos >= context.settings().probeInterval().toNanos() / 2;
+    return due && (purpose == Purpose.CONTROL || unanswered.isEmpty());
+  }
+
+  /// Records the peer's handshake response.
+  void onHandshake(Route route, long nowNanos) {
+    Channel socket = stream.socket();
+    direct =
+        socket != null
+            && socket.localAddress() instanceof InetSocketAddress own
+            && own.getPort() == route.getCallerPort();
+    handshakeDone = true;
+    roundTripNanos = nowNanos - dialledAtNanos;
+    lastHeardNanos = nowNanos;
+  }
+
+  /// This end's IP address, if a proxy hides it from the other side.
+  Optional<InetAddress> hiddenAddress() {
+    Channel socket = stream.socket();
+    return !direct && socket != null && socket.localAddress() instanceof InetSocketAddress own
+        ? Optional.of(own.getAddress())
+        : Optional.empty();
+  }
+
+  /// How long this connection has waited for the peer: for the handshake, an echo, or send buffer
+  /// space. The time allowed for the handshake and the normal round-trip time are excluded.
+  long silentNanos(long nowNanos, boolean queueEmpty) {
+    if (!handshakeDone) {
+      Channel socket = stream.socket();
+      Duration allowed =
+          socket != null && socket.isActive()
+              ? Deadlines.FIRST_RESPONSE
+              : context.settings().deadlines().connect();
+      return nowNanos - dialledAtNanos - allowed.toNanos();
+    }
+    if (!unanswered.isEmpty()) {
+      return nowNanos - Math.max(lastHeardNanos, unanswered.element()) - roundTripNanos;
+    }
+    return queueEmpty || isReady() ? 0 : nowNanos - Math.max(lastHeardNanos, lastSentNanos);
+  }
+
+  /// Closes the connection after the peer has received everything that was sent.
+  void finish() {
+    stream.finish();
+  }
+
+  /// Ends the connection at once; what was not written yet is lost.
+  void close() {
+    stream.close();
+  }
+
+  @Override
+  public void onReady() {
+    link.onReady(this);
+  }
+
+  @Override
+  public void onEnvelope(Envelope envelope) {
+    if (!EnvelopeCodec.isDamaged(envelope)) {
+      link.onEnvelope(this, envelope);
+    } else {
+      link.onDamage(this);
+    }
+  }
+
+  @Override
+  public void onEnd(Status status) {
+    link.onEnd(this, status);
+  }
+}

@@ -1,0 +1,27 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.base.world.Randomness;
+import io.netty.channel.EventLoopGroup;
+
+/// Parts that all links of a member share.
+record LinkContext(
+    PeerIdentity self,
+    PeerHandler handler,
+    AddressBook addresses,
+    CallerAddresses callers,
+    PeerSettings settings,
+    PeerLoops loops,
+    Dialer dialer,
+    Clock clock,
+    Randomness randomness,
+    RateLimitedLog log) {
+
+  EventLoopGroup group(Purpose purpose) {
+    return switch (purpose) {
+      case CONTROL -> loops.control();
+      case APPEND -> loops.append();
+    };
+  }
+}

@@ -1,0 +1,145 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.server.base.platform.TcpInfo;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.timing.Figures;
+import io.coxswain.server.cluster.timing.PeakLog;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Measures the network path to one member, across all links to it. Thread-safe.
+public final class LinkMeter {
+  private static final double MICROS_PER_MILLI = 1e3;
+
+  /// A peer counts as heard for this long after a probe. It sends two probes a second.
+  private static final long HEARD_NANOS = 3_000_000_000L;
+
+  private final long peer;
+  private final Clock clock;
+  private final LinkObserver observer;
+  private final Duration warmUp;
+  private final RoundTrips roundTrips;
+  private final Reception reception = new Reception();
+  private final AtomicLong connections = new AtomicLong();
+  private volatile OptionalLong upSinceNanos = OptionalLong.empty();
+  private volatile long bootId;
+  private volatile boolean settling;
+  private volatile boolean peerSettling;
+  private volatile OptionalLong heardNanos = OptionalLong.empty();
+  private volatile long tcpRoundTripMicros;
+  private volatile long tcpRtoMicros;
+  private final PeakLog damaged = new PeakLog(Duration.ZERO, Duration.ofHours(1));
+
+  /// @param warmUp see [PeerSettings]
+  public LinkMeter(long peer, Clock clock, LinkObserver observer, Duration warmUp) {
+    this.peer = peer;
+    this.warmUp = warmUp;
+    this.clock = clock;
+    this.observer = observer;
+    this.roundTrips = new RoundTrips(clock);
+  }
+
+  Reception reception() {
+    return reception;
+  }
+
+  /// @param boot the boot ID of the process that responded
+  public void markUp(long nowNanos, long boot) {
+    if (boot != bootId) {
+      roundTrips.setWarmUpEnd(nowNanos + warmUp.toNanos());
+    }
+    bootId = boot;
+    reception.setRefusing(false);
+    connections.incrementAndGet();
+    upSinceNanos = OptionalLong.of(nowNanos);
+  }
+
+  public void markDown() {
+    upSinceNanos = OptionalLong.empty();
+    observer.disconnected(peer);
+  }
+
+  void recordSent(int bytes) {
+    observer.sent(peer, bytes);
+  }
+
+  /// Counts messages dropped because the link was down, was full, or broke while they were queued.
+  void sendFailed(int messages) {
+    observer.dropped(peer, messages);
+  }
+
+  /// Records segments that TCP has retransmitted since the previous call.
+  public void recordRetransmissions(long nowNanos, long segments) {
+    roundTrips.recordLosses(nowNanos, segments);
+  }
+
+  /// Records the kernel's figures.
+  ///
+  /// @param direct whether the connection ends at the other member, and not at a proxy
+  public void recordTcpInfo(long nowNanos, TcpInfo kernel, boolean direct) {
+    roundTrips.recordTcpInfo(nowNanos, kernel, direct);
+    tcpRoundTripMicros = kernel.roundTripMicros();
+    tcpRtoMicros = kernel.rtoMicros();
+  }
+
+  /// Sets whether this member is starting or catching up.
+  public void setSettling(boolean value) {
+    settling = value;
+  }
+
+  boolean isSettling() {
+    return settling;
+  }
+
+  /// Whether an echo exceeded the baseline round-trip time by enough to warrant reading TCP_INFO.
+  public boolean isLate(long roundTripNanos) {
+    return roundTrips.isLate(roundTripNanos);
+  }
+
+  /// Records a probe received on a connection that the peer opened.
+  ///
+  /// @param peerSettling whether the peer reports that it is starting or catching up
+  void recordProbe(long nowNanos, boolean peerSettling) {
+    this.peerSettling = peerSettling;
+    heardNanos = OptionalLong.of(nowNanos);
+  }
+
+  /// Records a message with a wrong checksum.
+  void recordChecksumFailure(long nowNanos) {
+    damaged.record(nowNanos, 1);
+    observer.unreadable(peer);
+  }
+
+  /// @param peerSettling whether the other member says that it is starting or catching up
+  public void recordEcho(long nowNanos, long roundTripNanos, boolean peerSettling) {
+    this.peerSettling = peerSettling;
+    observer.roundTrip(peer, roundTripNanos);
+    roundTrips.recordEcho(nowNanos, roundTripNanos, settling || peerSettling);
+  }
+
+  public LinkFigures figures() {
+    long now = clock.nanoTime();
+    Figures percentiles = roundTrips.percentiles();
+    return new LinkFigures(
+        upSinceNanos,
+        bootId,
+        percentiles.samples(),
+        roundTrips.meanNanos(),
+        roundTrips.variationNanos(),
+        percentiles.p50Nanos(),
+        percentiles.p99Nanos(),
+        percentiles.p999Nanos(),
+        Math.max(0, connections.get() - 1),
+        roundTrips
+            .telemetry(now)
+            .setMemberId(peer)
+            .setConnected(upSinceNanos.isPresent())
+            .setHeard(now - heardNanos.orElse(now - HEARD_NANOS) < HEARD_NANOS)
+            .setPeerSettling(peerSettling)
+            .setTcpRoundTripMillis(tcpRoundTripMicros / MICROS_PER_MILLI)
+            .setTcpRtoMillis(tcpRtoMicros / MICROS_PER_MILLI)
+            .setDamaged(damaged.summary(now))
+            .build());
+  }
+}

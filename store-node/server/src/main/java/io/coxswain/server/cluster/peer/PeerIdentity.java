@@ -1,0 +1,52 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.Route;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.grpc.Status;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Identity of a member process.
+///
+/// @param clusterId uint64
+/// @param memberId uint64
+/// @param bootId chosen randomly at each process start, to distinguish a restart from a reconnect
+/// @param level supplies the member's current feature level
+public record PeerIdentity(
+    long clusterId, long memberId, long bootId, Supplier<FeatureLevel> level) {
+
+  /// A process that has not opened its state yet.
+  public PeerIdentity(long clusterId, long memberId, long bootId) {
+    this(clusterId, memberId, bootId, () -> FeatureLevel.LOWEST);
+  }
+
+  PeerIdentity withLevel(Supplier<FeatureLevel> inForce) {
+    return new PeerIdentity(clusterId, memberId, bootId, inForce);
+  }
+
+  /// Builds the route header for traffic from this member to `to`.
+  Route routeTo(long to) {
+    return Route.newBuilder()
+        .setClusterId(clusterId)
+        .setFromId(memberId)
+        .setToId(to)
+        .setBootId(bootId)
+        .setSupportedFeatureLevel(FeatureLevel.HIGHEST.number())
+        .setFeatureLevel(level.get().number())
+        .build();
+  }
+
+  /// Returns a rejection if either this member or the sender of `route` does not support the
+  /// other's current feature level.
+  Optional<Status> levelConflict(Route route) {
+    long theirs = FeatureLevel.numberOf(route.getSupportedFeatureLevel());
+    int inForce = level.get().number();
+    if (theirs < inForce) {
+      return Optional.of(Refusal.tooOld(route.getFromId(), theirs, inForce));
+    }
+    long needed = FeatureLevel.numberOf(route.getFeatureLevel());
+    return FeatureLevel.HIGHEST.number() < needed
+        ? Optional.of(Refusal.tooOld(memberId, FeatureLevel.HIGHEST.number(), needed))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,59 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.server.base.platform.Sockets;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// The transport's event loops. Outgoing connections use one loop for heartbeats and votes, one for
+/// appends, and one for unary calls and snapshots.
+///
+/// The purpose of an accepted connection is unknown until it sends data, so there are enough loops
+/// to give each its own in a five-member cluster. An unused loop starts no thread. A connection
+/// with plain frames then moves to the loop for its purpose.
+final class PeerLoops implements AutoCloseable {
+  /// Four peers, each with connections for control, appends, unary calls and a snapshot.
+  private static final int ACCEPTED_LOOPS = 16;
+
+  private static final long CLOSE_MILLIS_MAX = 1000;
+
+  private final EventLoopGroup control = group(1, "peer-control");
+  private final EventLoopGroup append = group(1, "peer-append");
+  private final EventLoopGroup bulk = group(1, "peer-bulk");
+  private final EventLoopGroup accepted = group(ACCEPTED_LOOPS, "peer-accepted");
+
+  EventLoopGroup control() {
+    return control;
+  }
+
+  EventLoopGroup append() {
+    return append;
+  }
+
+  EventLoopGroup bulk() {
+    return bulk;
+  }
+
+  EventLoopGroup accepted() {
+    return accepted;
+  }
+
+  @Override
+  public void close() {
+    List<? extends Future<?>> closing =
+        Stream.of(control, append, bulk, accepted)
+            .map(group -> group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS))
+            .toList();
+    closing.forEach(future -> future.awaitUninterruptibly(CLOSE_MILLIS_MAX));
+  }
+
+  private static EventLoopGroup group(int loops, String name) {
+
+    return new MultiThreadIoEventLoopGroup(
+        loops, new DefaultThreadFactory(name, true), Sockets.ioHandlers());
+  }
+}

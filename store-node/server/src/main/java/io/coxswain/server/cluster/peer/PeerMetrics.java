@@ -1,0 +1,86 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.Metrics.Count;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleConsumer;
+import java.util.stream.Collectors;
+
+/// Records peer traffic metrics for each member. Thread-safe.
+public final class PeerMetrics implements LinkObserver {
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final Metrics metrics;
+  private final SnapshotMetrics snapshots;
+  private final Map<Long, Peer> peers = new ConcurrentHashMap<>();
+  private final Map<Long, AtomicLong> disconnects = new ConcurrentHashMap<>();
+
+  private record Peer(Count sent, Count received, DoubleConsumer roundTrip) {}
+
+  public PeerMetrics(Metrics metrics) {
+    this.metrics = metrics;
+    this.snapshots = new SnapshotMetrics(metrics);
+  }
+
+  @Override
+  public void sent(long peer, int bytes) {
+    metricsOf(peer).sent.add(bytes);
+  }
+
+  @Override
+  public void received(long peer, int bytes) {
+    metricsOf(peer).received.add(bytes);
+  }
+
+  @Override
+  public void dropped(long peer, int messages) {
+    metrics.counter(Metric.PEER_SENT_FAILURES, MemberId.format(peer)).add(messages);
+  }
+
+  @Override
+  public void roundTrip(long peer, long nanos) {
+    metricsOf(peer).roundTrip.accept(nanos / NANOS_PER_SECOND);
+  }
+
+  @Override
+  public void disconnected(long peer) {
+    disconnects.computeIfAbsent(peer, _ -> new AtomicLong()).incrementAndGet();
+  }
+
+  @Override
+  public void unreadable(long peer) {
+    metrics.counter(Metric.PEER_RECEIVED_FAILURES, MemberId.format(peer)).increment();
+  }
+
+  @Override
+  public SnapshotObserver snapshots() {
+    return snapshots;
+  }
+
+  /// The number of disconnects from each member, keyed by the label values of etcd's metric.
+  public Map<List<String>, Double> disconnects(String local) {
+    return disconnects.entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                peer -> List.of(local, MemberId.format(peer.getKey())),
+                peer -> peer.getValue().doubleValue()));
+  }
+
+  private Peer metricsOf(long peer) {
+    Peer known = peers.get(peer);
+    return known != null ? known : peers.computeIfAbsent(peer, this::createMetrics);
+  }
+
+  private Peer createMetrics(long peer) {
+    String name = MemberId.format(peer);
+    return new Peer(
+        metrics.counter(Metric.PEER_SENT_BYTES, name),
+        metrics.counter(Metric.PEER_RECEIVED_BYTES, name),
+        metrics.histogram(Metric.PEER_ROUND_TRIP, name));
+  }
+}

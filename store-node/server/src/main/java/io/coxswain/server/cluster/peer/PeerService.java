@@ -1,0 +1,239 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.Envelope;
+import io.coxswain.api.peer.ForwardReply;
+import io.coxswain.api.peer.ForwardRequest;
+import io.coxswain.api.peer.PeerGrpc;
+import io.coxswain.api.peer.RecallReply;
+import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.api.peer.RetainedFilesReply;
+import io.coxswain.api.peer.RetainedFilesRequest;
+import io.coxswain.api.peer.Route;
+import io.coxswain.api.peer.SnapshotChunk;
+import io.coxswain.api.peer.SnapshotReply;
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.cluster.peer.codec.Checksums;
+import io.coxswain.server.cluster.peer.codec.EnvelopeCodec;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/// The gRPC service for peers. Streams and calls start with a route that names the cluster, the
+/// sender and the receiver. A mismatch is rejected with the reason.
+final class PeerService extends PeerGrpc.PeerImplBase {
+  private final PeerIdentity self;
+  private final PeerHandler handler;
+  private final SnapshotReceiver snapshots;
+  private final PeerTransport.World world;
+  private final CallerAddresses callers;
+  private final Consumer<Route> onCaller;
+  private final LongFunction<Optional<LinkMeter>> meters;
+  private final RateLimitedLog log;
+  private final ProgressMemory progress = new ProgressMemory();
+  private final SocketReads reads = new SocketReads();
+
+  /// @param onCaller receives the route of each accepted stream
+  PeerService(
+      PeerIdentity self,
+      PeerHandler handler,
+      SnapshotReceiver snapshots,
+      PeerTransport.World world,
+      CallerAddresses callers,
+      Consumer<Route> onCaller,
+      LongFunction<Optional<LinkMeter>> meters,
+      RateLimitedLog log) {
+    this.meters = meters;
+    this.self = self;
+    this.handler = handler;
+    this.snapshots = snapshots;
+    this.world = world;
+    this.callers = callers;
+    this.onCaller = onCaller;
+    this.log = log;
+  }
+
+  @Override
+  public StreamObserver<Envelope> control(StreamObserver<Envelope> replies) {
+    return newIncomingStream(Purpose.CONTROL, replies);
+  }
+
+  @Override
+  public StreamObserver<Envelope> append(StreamObserver<Envelope> replies) {
+    return newIncomingStream(Purpose.APPEND, replies);
+  }
+
+  @Override
+  public StreamObserver<SnapshotChunk> snapshot(StreamObserver<SnapshotReply> reply) {
+    return snapshots.receive(this::check, (ServerCallStreamObserver<SnapshotReply>) reply);
+  }
+
+  @Override
+  public void retainedFiles(
+      RetainedFilesRequest request, StreamObserver<RetainedFilesReply> reply) {
+    check(request.getRoute())
+        .ifPresentOrElse(
+            refusal -> reply.onError(refusal.asException()),
+            () -> respond(snapshots.retainedAfter(request.getAfter()), reply));
+  }
+
+  @Override
+  public void forward(ForwardRequest request, StreamObserver<ForwardReply> reply) {
+    Optional<Status> refusal =
+        Checksums.isIntact(request) ? check(request.getRoute()) : Optional.of(Checksums.DAMAGED);
+    if (refusal.isPresent()) {
+      reply.onError(refusal.get().asException());
+    } else {
+      respond(
+          handler.onForward(request).thenApply(found -> Checksums.withChecksum(found.toBuilder())),
+          reply);
+    }
+  }
+
+  @Override
+  public void recall(RecallRequest request, StreamObserver<RecallReply> reply) {
+    // A member that joins does not know the cluster's id yet.
+    if (request.getClusterId() == 0 || request.getClusterId() == self.clusterId()) {
+      respond(handler.onRecall(request), reply);
+    } else {
+      reply.onError(clusterIdMismatch(request.getClusterId()).asException());
+    }
+  }
+
+  /// This service, with [EnvelopeCodec] in place of the generated marshallers.
+  ServerServiceDefinition definition() {
+    ServerServiceDefinition.Builder all =
+        ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME)
+            .addMethod(EnvelopeCodec.CONTROL, ServerCalls.asyncBidiStreamingCall(this::control))
+            .addMethod(EnvelopeCodec.APPEND, ServerCalls.asyncBidiStreamingCall(this::append));
+    Set<Object> replaced = Set.of(PeerGrpc.getControlMethod(), PeerGrpc.getAppendMethod());
+    bindService().getMethods().stream()
+        .filter(method -> !replaced.contains(method.getMethodDescriptor()))
+        .forEach(all::addMethod);
+    return all.build();
+  }
+
+  /// Returns the status with which to reject a stream or call, or empty to accept it.
+  Optional<Status> check(Route route) {
+    Optional<Status> refusal;
+    if (route.getClusterId() != self.clusterId()) {
+      refusal = Optional.of(clusterIdMismatch(route.getClusterId()));
+    } else if (route.getToId() != self.memberId()) {
+      refusal =
+          Optional.of(
+              Refusal.of(
+                  "member %s was called, this is member %s"
+                      .formatted(format(route.getToId()), format(self.memberId()))));
+    } else {
+      refusal = checkSender(route);
+    }
+    refusal.ifPresent(status ->
+        log.warn(
+            "rejected a peer connection",
+            route.getFromId(),
+            Map.of("reason", String.valueOf(status.getDescription()))));
+    return refusal;
+  }
+
+  /// Returns a rejection if the sender must not take part in this cluster. This may be the only way
+  /// in which a removed member learns of its removal.
+  Optional<Status> checkSender(Route route) {
+    if (handler.isRemoved(route.getFromId())) {
+      return Optional.of(Refusal.removed(route.getFromId()));
+    }
+    if (handler.revealsDataLoss(route.getFromId())) {
+      return Optional.of(Refusal.dataLost(route.getFromId()));
+    }
+    return self.levelConflict(route);
+  }
+
+  /// Returns empty if this member has no link to the peer.
+  Optional<LinkMeter> meter(long peer) {
+    return meters.apply(peer);
+  }
+
+  ProgressMemory progress() {
+    return progress;
+  }
+
+  SocketReads reads() {
+    return reads;
+  }
+
+  CallerAddresses callers() {
+    return callers;
+  }
+
+  void onHandshake(Route caller) {
+    onCaller.accept(caller);
+  }
+
+  private Status clusterIdMismatch(long clusterId) {
+    return Refusal.of(
+        "cluster ID mismatch: the caller belongs to cluster %s, the called member to cluster %s"
+            .formatted(format(clusterId), format(self.clusterId())));
+  }
+
+  private static String format(long id) {
+    return MemberId.format(id);
+  }
+
+  private IncomingStream newIncomingStream(Purpose purpose, StreamObserver<Envelope> replies) {
+    var call = (ServerCallStreamObserver<Envelope>) replies;
+    IncomingStream stream =
+        newIncomingStream(purpose, CallerSocket.current(), new GrpcReplies(call));
+    call.setOnCancelHandler(stream::end);
+    return stream;
+  }
+
+  IncomingStream newIncomingStream(
+      Purpose purpose, CallerSocket.Origin origin, IncomingStream.Replies replies) {
+    return new IncomingStream(purpose, origin, this, self, handler, world, replies, log);
+  }
+
+  private record GrpcReplies(ServerCallStreamObserver<Envelope> call)
+      implements IncomingStream.Replies {
+    @Override
+    public boolean isReady() {
+      return call.isReady();
+    }
+
+    @Override
+    public void send(Envelope envelope) {
+      call.onNext(envelope);
+    }
+
+    @Override
+    public void end(Status why) {
+      if (why.isOk()) {
+        call.onCompleted();
+      } else {
+        call.onError(why.asException());
+      }
+    }
+  }
+
+  private static <T> void respond(CompletableFuture<T> future, StreamObserver<T> reply) {
+    var _ =
+        future.whenComplete((response, failure) -> {
+          if (failure != null) {
+            reply.onError(
+                Status.INTERNAL
+                    .withDescription(failure.toString())
+                    .withCause(failure)
+                    .asException());
+          } else {
+            reply.onNext(response);
+            reply.onCompleted();
+          }
+        });
+  }
+}

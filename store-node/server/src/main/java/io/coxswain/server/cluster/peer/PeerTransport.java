@@ -1,0 +1,391 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.error.MalformedMessages;
+import io.coxswain.api.peer.Envelope;
+import io.coxswain.api.peer.ForwardReply;
+import io.coxswain.api.peer.ForwardRequest;
+import io.coxswain.api.peer.RecallReply;
+import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.api.peer.Route;
+import io.coxswain.api.telemetry.HealthReport;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Message;
+import io.coxswain.server.base.grpc.GrpcConnection;
+import io.coxswain.server.base.lane.Lanes;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.base.platform.Sockets;
+import io.coxswain.server.base.tls.PortSecurity;
+import io.coxswain.server.base.tls.TlsContexts;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.Disk;
+import io.coxswain.server.base.world.Network.Purpose;
+import io.coxswain.server.base.world.Randomness;
+import io.coxswain.server.cluster.timing.Deadlines;
+import io.grpc.Server;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/// The network transport between members. Thread-safe; only [#listen] and shutdown block.
+///
+/// For each peer it has a link for heartbeats and votes, a link for appends, a connection for unary
+/// calls, and a connection for each snapshot. Each link dials independently and carries only this
+/// member's messages. The peer opens its own links for the other direction.
+public final class PeerTransport implements MemberNetwork {
+
+  /// Only one transfer at a time has a chunk in flight. The other events start and end transfers.
+  private static final Lanes.Bounds SNAPSHOT_BOUNDS = new Lanes.Bounds(256, 1024, 16);
+
+  /// The operator sends keepalive pings as often as on the client port. gRPC's default minimum of
+  /// five minutes would disconnect it.
+  private static final long PING_SECONDS_MIN = 5;
+
+  private final World world;
+  private final PeerSettings settings;
+  private final PeerHandler handler;
+  private final AddressBook addresses;
+  private final PeerLoops loops = new PeerLoops();
+  private final LinkContext context;
+  private final UnaryCalls unaryCalls;
+  private final PeerService service;
+  private final Mailbox<SnapshotSender.Event> snapshotSender;
+  private final Map<Long, Peer> peers = new ConcurrentHashMap<>();
+  private final ReadBarrier readBarrier = new ReadBarrier();
+  private final List<Server> servers = new CopyOnWriteArrayList<>();
+
+  /// The transport's dependencies.
+  ///
+  /// @param staging the directory on `disk` for incoming snapshots; emptied at startup
+  /// @param observer observes the links' traffic
+  /// @param tls for members with https URLs; empty if this member has no certificate
+  public record World(
+      Clock clock,
+      Randomness randomness,
+      Disk disk,
+      String staging,
+      Lanes lanes,
+      LinkObserver observer,
+      Optional<TlsContexts> tls) {}
+
+  private record Peer(List<URI> addresses, Link control, Link append, LinkMeter meter) {}
+
+  /// Opens the snapshot lanes, but does not dial or listen yet.
+  public PeerTransport(
+      PeerIdentity identity, PeerSettings settings, World world, PeerHandler handler) {
+    PeerIdentity self = identity.withLevel(handler::featureLevel);
+    this.addresses = new AddressBook(self);
+    this.world = world;
+    this.settings = settings;
+    this.handler = handler;
+    RateLimitedLog log = new RateLimitedLog(world.clock);
+    Dialer dialer = new Dialer(settings, world.tls);
+    this.context =
+        new LinkContext(
+            self,
+            handler,
+            addresses,
+            new CallerAddresses(),
+            settings,
+            loops,
+            dialer,
+            world.clock,
+            world.randomness,
+            log);
+    this.unaryCalls = new UnaryCalls(self, dialer, loops, this::pinnedTo);
+    this.snapshotSender =
+        world.lanes.open(
+            "snapshot-out",
+            SNAPSHOT_BOUNDS,
+            mailbox -> new SnapshotSender(mailbox, world, self, settings));
+    this.service =
+        new PeerService(
+            self,
+            handler,
+            openReceiver(),
+            world,
+            context.callers(),
+            this::onPeerConnected,
+            id -> Optional.ofNullable(peers.get(id)).map(Peer::meter),
+            log);
+  }
+
+  private SnapshotReceiver openReceiver() {
+    SnapshotReceiver[] receiver = new SnapshotReceiver[1];
+    world.lanes.<SnapshotReceiver.Event>open(
+        "snapshot-in",
+        SNAPSHOT_BOUNDS,
+        mailbox -> {
+          try {
+            receiver[0] = new SnapshotReceiver(mailbox, world, handler);
+          } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+          }
+          return receiver[0];
+        });
+    return receiver[0];
+  }
+
+  /// Listens for peer connections. Returns the bound address, which has the real port if port 0 was
+  /// requested.
+  ///
+  /// @param extraServices services to serve in addition to the peer service
+  public SocketAddress listen(
+      SocketAddress address, PortSecurity security, List<ServerServiceDefinition> extraServices)
+      throws IOException {
+    Server server =
+        NettyServerBuilder.forAddress(
+                address,
+                GrpcConnection.negotiatedBy(grpc ->
+                    security.firstHandler(new FrameDetector(grpc, context, service, readBarrier))))
+            .channelType(Sockets.serverChannelType(address))
+            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
+            .bossEventLoopGroup(loops.bulk())
+            .workerEventLoopGroup(loops.accepted())
+            .directExecutor()
+            .maxInboundMessageSize(settings.messageBytesMax())
+            .handshakeTimeout(Deadlines.FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS)
+            .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
+            .addTransportFilter(readBarrier)
+            .addService(
+                MalformedMessages.refusedBy(
+                    ServerInterceptors.intercept(service.definition(), new CallerSocket())))
+            .addServices(extraServices.stream().map(MalformedMessages::refusedBy).toList())
+            .build()
+            .start();
+    servers.add(server);
+    return server.getListenSockets().getFirst();
+  }
+
+  @Override
+  public void update(long membershipIndex, Map<Long, List<URI>> members) {
+    addresses.update(membershipIndex, members);
+    syncLinks();
+  }
+
+  private void onPeerConnected(Route route) {
+    if (addresses.learnFrom(route)) {
+      context
+          .log()
+          .info(
+              "connecting to a member at peer URLs that are not yet in the local member list",
+              route.getFromId(),
+              Map.of("peer-urls", route.getPeerUrlsList()));
+      syncLinks();
+    }
+    Peer peer = peers.get(route.getFromId());
+    if (peer != null) {
+      peer.control.onPeerConnected();
+      peer.append.onPeerConnected();
+    }
+  }
+
+  private Optional<InetAddress> pinnedTo(long id) {
+    return Optional.ofNullable(peers.get(id)).flatMap(peer -> peer.control.pinnedTo());
+  }
+
+  /// Opens, updates and closes links to match the address book.
+  private synchronized void syncLinks() {
+    Map<Long, List<URI>> members = addresses.others();
+    peers
+        .entrySet()
+        .removeIf(entry -> {
+          boolean gone = !members.containsKey(entry.getKey());
+          if (gone) {
+            entry.getValue().control.close();
+            entry.getValue().append.close();
+          }
+          return gone;
+        });
+    members.forEach((id, urls) -> {
+      Peer before = peers.get(id);
+      Peer peer = before == null ? createPeer(id, urls) : before;
+      if (before == null || !before.addresses.equals(urls)) {
+        peers.put(id, new Peer(List.copyOf(urls), peer.control, peer.append, peer.meter));
+        peer.control.connect(urls);
+        peer.append.connect(urls);
+      }
+    });
+    unaryCalls.update(members);
+    service.progress().retain(members.keySet());
+  }
+
+  private Peer createPeer(long id, List<URI> urls) {
+    LinkMeter meter = new LinkMeter(id, world.clock, world.observer, settings.warmUp());
+    Link control =
+        new Link(
+            id,
+            Purpose.CONTROL,
+            context,
+            meter,
+            new Link.LinkListener() {
+              @Override
+              public void onUp() {
+                unaryCalls.redial(id);
+              }
+
+              @Override
+              public void onDown() {
+                unaryCalls.redial(id);
+              }
+
+              @Override
+              public void onGone() {
+                handler.onGone(id);
+              }
+
+              @Override
+              public void onRemoved() {
+                handler.onRemoved();
+              }
+            });
+    Link append =
+        new Link(
+            id,
+            Purpose.APPEND,
+            context,
+            meter,
+            new Link.LinkListener() {
+              @Override
+              public void onUp() {
+                handler.onReachable(id);
+              }
+
+              @Override
+              public void onDown() {
+                handler.onUnreachable(id);
+              }
+
+              @Override
+              public void onGone() {}
+
+              @Override
+              public void onRemoved() {}
+            });
+    return new Peer(List.copyOf(urls), control, append, meter);
+  }
+
+  @Override
+  public void afterReads(Runnable done) {
+    readBarrier.afterReads(done);
+  }
+
+  @Override
+  public boolean send(Message message) {
+    Optional<Purpose> purpose = MessagePurpose.of(message);
+    Peer peer = peers.get(message.to());
+    if (peer == null || purpose.isEmpty()) {
+      return false;
+    }
+    return switch (purpose.get()) {
+      case CONTROL -> peer.control.send(message);
+      case APPEND -> peer.append.send(message);
+    };
+  }
+
+  @Override
+  public CompletableFuture<Void> sendSnapshot(Message.InstallSnapshot message, String directory) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Peer peer = peers.get(message.to());
+    if (peer == null) {
+      done.completeExceptionally(
+          Status.UNAVAILABLE
+              .withDescription(
+                  "member %s is unknown to this member".formatted(MemberId.format(message.to())))
+              .asException());
+      return done;
+    }
+    var channel =
+        context.dialer().channel(peer.addresses.getFirst(), peer.control::pinnedTo, loops.bulk());
+    var job = new SnapshotSender.Job(channel, message, directory, done);
+    if (!snapshotSender.offer(new SnapshotSender.Event.Send(job))) {
+      channel.shutdownNow();
+      done.completeExceptionally(
+          Status.RESOURCE_EXHAUSTED
+              .withDescription("too many snapshots are waiting to be sent")
+              .asException());
+    }
+    return done;
+  }
+
+  @Override
+  public CompletableFuture<ForwardReply> forward(
+      long to, ForwardRequest request, Duration timeout) {
+    return unaryCalls.forward(to, request, timeout);
+  }
+
+  @Override
+  public CompletableFuture<RecallReply> recall(
+      URI address, RecallRequest request, Duration timeout) {
+    return unaryCalls.recall(address, request, timeout);
+  }
+
+  @Override
+  public Map<Long, LinkFigures> linkStats() {
+    Map<Long, LinkFigures> figures = new ConcurrentHashMap<>();
+    peers.forEach((id, peer) -> figures.put(id, peer.meter.figures()));
+    return Map.copyOf(figures);
+  }
+
+  @Override
+  public void broadcast(HealthReport report) {
+    for (Peer peer : peers.values()) {
+      peer.control.sendEnvelope(Envelope.newBuilder().setHealth(report));
+      peer.append.sendEnvelope(Envelope.newBuilder());
+    }
+  }
+
+  @Override
+  public Map<Long, Reception.Signs> takeSigns() {
+    Map<Long, Reception.Signs> signs = new HashMap<>();
+    peers.forEach((id, peer) -> signs.put(id, peer.meter.reception().take()));
+    return signs;
+  }
+
+  @Override
+  public void setSettling(boolean settling) {
+    peers.values().forEach(peer -> peer.meter.setSettling(settling));
+  }
+
+  /// As [#close()], for a process that keeps running. gRPC holds a channel or server in a static table until it has terminated, which it cannot
+  /// do once its event loop has stopped.
+  public void terminate() throws InterruptedException {
+    try {
+      Duration timeout = settings.deadlines().connect();
+      servers.forEach(Server::shutdownNow);
+      addresses.close();
+      syncLinks();
+      context.dialer().channels().terminate(timeout);
+      for (Server server : servers) {
+        var _ = server.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } finally {
+      close();
+    }
+  }
+
+  /// Closes all connections and listeners. The owner of the lanes must close those.
+  @Override
+  public void close() {
+    servers.forEach(Server::shutdownNow);
+    addresses.close();
+    syncLinks();
+    unaryCalls.close();
+    loops.close();
+  }
+}

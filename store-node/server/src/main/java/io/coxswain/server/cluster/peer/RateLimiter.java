@@ -1,0 +1,38 @@
+package io.coxswain.server.cluster.peer;
+
+/// Limits the byte rate of a stream by delaying each chunk according to the size of the previous
+/// one.
+final class RateLimiter {
+  private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+  /// The most unused time that carries over. Some must, or a late timer would lower the rate. The
+  /// limit prevents a burst after the receiver has stalled.
+  private static final long LATE_NANOS_MAX = 20_000_000L;
+
+  private final long bytesPerSecond;
+  private long dueAtNanos;
+
+  /// @param bytesPerSecond the rate, or 0 for no limit
+  /// @param nowNanos the time at which the first chunk may be sent
+  RateLimiter(long bytesPerSecond, long nowNanos) {
+    this.bytesPerSecond = bytesPerSecond;
+    this.dueAtNanos = nowNanos;
+  }
+
+  /// Whether the next chunk may be sent.
+  boolean isDue(long nowNanos) {
+    return nowNanos - dueAtNanos >= 0;
+  }
+
+  /// The time at which the next chunk may be sent.
+  long dueAtNanos() {
+    return dueAtNanos;
+  }
+
+  void recordSent(int bytes, long nowNanos) {
+    if (bytesPerSecond > 0) {
+      long lateNanos = Math.min(nowNanos - dueAtNanos, LATE_NANOS_MAX);
+      dueAtNanos = nowNanos - lateNanos + bytes * NANOS_PER_SECOND / bytesPerSecond;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.coxswain.server.cluster.peer;
+
+import io.grpc.Attributes;
+import io.grpc.ServerTransportFilter;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.internal.ThreadExecutorMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Tracks the event loops of accepted peer connections, and signals when all of them have read
+/// their pending input.
+final class ReadBarrier extends ServerTransportFilter {
+  private final Set<EventExecutor> loops = ConcurrentHashMap.newKeySet();
+
+  /// Runs on the loop of a connection that was just accepted.
+  @Override
+  public Attributes transportReady(Attributes attributes) {
+    EventExecutor here = ThreadExecutorMap.currentExecutor();
+    if (here != null) {
+      loops.add(here);
+    }
+    return attributes;
+  }
+
+  /// Adds a loop to which an accepted connection moves.
+  void include(EventExecutor loop) {
+    loops.add(loop);
+  }
+
+  /// Runs `done` once, on the last loop to finish reading, or on the calling thread if no peer has
+  /// ever connected.
+  void afterReads(Runnable done) {
+    List<EventExecutor> all = List.copyOf(loops);
+    AtomicInteger left = new AtomicInteger(all.size());
+    Runnable countDown =
+        () -> {
+          if (left.decrementAndGet() == 0) {
+            done.run();
+          }
+        };
+    all.forEach(loop -> afterReads(loop, countDown));
+    if (all.isEmpty()) {
+      done.run();
+    }
+  }
+
+  /// Runs `done` after the loop's next read. Each iteration of a loop reads, then runs queued tasks
+  /// and due timers. A task could run in an iteration whose read has already passed, so it sets a
+  /// timer, which fires after the next iteration's read.
+  private static void afterReads(EventExecutor loop, Runnable done) {
+    try {
+      loop.execute(() -> {
+        var _ = loop.schedule(done, 1, TimeUnit.NANOSECONDS);
+      });
+    } catch (RejectedExecutionException closing) {
+      done.run();
+    }
+  }
+}

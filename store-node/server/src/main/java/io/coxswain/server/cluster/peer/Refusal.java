@@ -1,0 +1,41 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.base.fault.FaultCode;
+import io.grpc.Status;
+
+/// The gRPC statuses with which a member rejects a peer. A configuration error can be fixed, but
+/// removal is permanent, so removal has its own code (etcd uses 410 Gone).
+final class Refusal {
+  private Refusal() {}
+
+  static Status of(String why) {
+    return Status.FAILED_PRECONDITION.withDescription(why);
+  }
+
+  static Status removed(long memberId) {
+    return Status.PERMISSION_DENIED.withDescription(
+        "member %s was removed from the cluster".formatted(MemberId.format(memberId)));
+  }
+
+  static Status dataLost(long memberId) {
+    return of(
+        "the called member has lost its data, or it would know member %s"
+            .formatted(MemberId.format(memberId)));
+  }
+
+  static Status tooOld(long memberId, long supported, long inForce) {
+    return of(
+        "member %s supports only feature level %d, and the cluster is at level %d; upgrade that member [%s]"
+            .formatted(MemberId.format(memberId), supported, inForce, FaultCode.FORMAT_TOO_NEW));
+  }
+
+  static boolean isRefusal(Status status) {
+    return status.getCode() == Status.Code.FAILED_PRECONDITION || isRemoved(status);
+  }
+
+  /// Whether the status says that the calling member was permanently removed.
+  static boolean isRemoved(Status status) {
+    return status.getCode() == Status.Code.PERMISSION_DENIED;
+  }
+}

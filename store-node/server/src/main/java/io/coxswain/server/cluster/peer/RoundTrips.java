@@ -1,0 +1,201 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.server.base.platform.TcpInfo;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.timing.Distance;
+import io.coxswain.server.cluster.timing.Figures;
+import io.coxswain.server.cluster.timing.PeakLog;
+import io.coxswain.server.cluster.timing.SlidingHistogram;
+import java.time.Duration;
+
+/// Round-trip statistics for one member. Thread-safe.
+///
+/// Mean and variation follow RFC 6298, section 2: gains of 1/8 and 1/4, with the variation updated
+/// first. Each probe is echoed on its own connection and TCP handles retransmission, so no sample
+/// is ambiguous (Karn's problem does not arise). A loss appears as a late echo.
+///
+/// A member that is starting or catching up responds late regardless of the network. The mean
+/// recovers within a few echoes, but a window of minutes would not. So delays and losses are
+/// recorded only while neither member is in that state.
+final class RoundTrips {
+  static final Duration WINDOW = Duration.ofMinutes(5);
+
+  private static final int SLOTS = 5;
+
+  /// Fewer retransmissions than this may be spurious, and do not count as loss.
+  private static final int RETRANSMISSIONS_MIN = 3;
+
+  private static final long LATE_NANOS = 50_000_000;
+  private static final long NANOS_PER_MICRO = 1000;
+
+  private final Distance distance = new Distance();
+  private final PeakLog kernelDelays = new PeakLog(PeakLog.NOISE, WINDOW);
+  private final PeakLog delays = new PeakLog(PeakLog.NOISE, WINDOW);
+  private final PeakLog losses = new PeakLog(Duration.ZERO, WINDOW);
+
+  private final SlidingHistogram histogram;
+  private final FadingShare lost;
+  private double meanNanos;
+  private double variationNanos;
+  private boolean measured;
+  private long warmAtNanos;
+  private boolean settled = true;
+
+  /// The longest round trip, and the kernel's highest estimate, during the current delay spike.
+  private long pendingNanos;
+
+  private long pendingKernelNanos;
+  private long kernelTailNanos;
+  private long previousDistanceNanos;
+
+  RoundTrips(Clock clock) {
+    histogram = new SlidingHistogram(clock, WINDOW.toNanos() / SLOTS, SLOTS + 1);
+    warmAtNanos = clock.nanoTime();
+    lost = new FadingShare(WINDOW.toNanos(), warmAtNanos);
+  }
+
+  /// Excludes echoes that arrive before this time from the percentiles.
+  synchronized void setWarmUpEnd(long nanos) {
+    warmAtNanos = nanos;
+  }
+
+  /// @param settling whether either member is starting or catching up
+  synchronized void recordEcho(long nowNanos, long roundTripNanos, boolean settling) {
+    distance.recordEcho(nowNanos, roundTripNanos);
+    boolean warm = nowNanos - warmAtNanos >= 0;
+    if (warm) {
+      histogram.record(roundTripNanos);
+    }
+    settled = warm && !settling;
+    if (settled) {
+      recordDelay(nowNanos, roundTripNanos, distance.nanos().orElse(roundTripNanos));
+    } else {
+      pendingNanos = 0;
+      pendingKernelNanos = 0;
+    }
+    lost.record(nowNanos, false);
+    if (measured) {
+      variationNanos += (Math.abs(meanNanos - roundTripNanos) - variationNanos) / 4;
+      meanNanos += (roundTripNanos - meanNanos) / 8;
+    } else {
+      meanNanos = roundTripNanos;
+      variationNanos = roundTripNanos / 2.0;
+      measured = true;
+    }
+  }
+
+  /// Records a delay spike when it ends. A lasting delay becomes the baseline ([Distance]) instead,
+  /// so that a step in latency is not mistaken for jitter.
+  private void recordDelay(long nowNanos, long roundTripNanos, long distanceNanos) {
+    long floor = Math.max(distanceNanos, previousDistanceNanos);
+    previousDistanceNanos = distanceNanos;
+    if (2 * (roundTripNanos - floor) <= pendingNanos - floor) {
+      delays.record(nowNanos, pendingNanos - floor);
+      pendingNanos = 0;
+    }
+    // Wait until the round trip is near the baseline. After a step in latency, the kernel's
+    // estimate would otherwise make every CPU wait look like a network delay.
+    if (roundTripNanos - floor <= LATE_NANOS) {
+      kernelDelays.record(nowNanos, pendingKernelNanos - floor);
+      pendingKernelNanos = 0;
+    }
+    pendingNanos = Math.max(pendingNanos, roundTripNanos);
+    pendingKernelNanos = Math.max(pendingKernelNanos, Math.min(kernelTailNanos, pendingNanos));
+  }
+
+  synchronized boolean isLate(long roundTripNanos) {
+    return roundTripNanos - distance.nanos().orElse(roundTripNanos) > LATE_NANOS;
+  }
+
+  /// @param direct whether the connection ends at the other member
+  synchronized void recordTcpInfo(long nowNanos, TcpInfo kernel, boolean direct) {
+    if (direct && kernel.minimumMicros() > 0) {
+      long smoothed = kernel.roundTripMicros() * NANOS_PER_MICRO;
+      distance.recordKernelRtt(nowNanos, kernel.minimumMicros() * NANOS_PER_MICRO, smoothed);
+      // One late acknowledgement raises this by five eighths of its delay.
+      kernelTailNanos = smoothed + 2 * kernel.variationMicros() * NANOS_PER_MICRO;
+    } else {
+      distance.clearKernelRtt();
+      kernelTailNanos = 0;
+    }
+  }
+
+  /// Records retransmitted segments.
+  synchronized void recordLosses(long nowNanos, long count) {
+    if (!settled) {
+      return;
+    }
+    losses.record(nowNanos, count);
+    for (long i = 0; i < count; i++) {
+      lost.record(nowNanos, true);
+    }
+  }
+
+  synchronized long meanNanos() {
+    return Math.round(meanNanos);
+  }
+
+  synchronized long variationNanos() {
+    return Math.round(variationNanos);
+  }
+
+  synchronized LinkTelemetry.Builder telemetry(long nowNanos) {
+    LinkTelemetry.Builder link =
+        LinkTelemetry.newBuilder()
+            .setPath(distance.isDirect() ? LinkTelemetry.Path.DIRECT : LinkTelemetry.Path.OPAQUE)
+            .setDelays(delays.summary(nowNanos))
+            .setTcpDelays(kernelDelays.summary(nowNanos))
+            .setLoss(lost.share(nowNanos))
+            .setLosing(losses.summary(nowNanos).getRecurringMillis() > 0);
+    distance.nanos().ifPresent(nanos -> link.setRoundTripMillis(nanos / 1e6));
+    return link;
+  }
+
+  /// The round-trip percentiles, excluding warm-up periods.
+  Figures percentiles() {
+    return histogram.figures();
+  }
+
+  /// The fraction of events that were hits, over the current and the previous window.
+  private static final class FadingShare {
+    private final long windowNanos;
+    private long sinceNanos;
+    private long hits;
+    private long all;
+    private long previousHits;
+    private long previousAll;
+
+    FadingShare(long windowNanos, long nowNanos) {
+      this.windowNanos = windowNanos;
+      this.sinceNanos = nowNanos;
+    }
+
+    void record(long nowNanos, boolean hit) {
+      rotate(nowNanos);
+      all++;
+      if (hit) {
+        hits++;
+      }
+    }
+
+    double share(long nowNanos) {
+      rotate(nowNanos);
+      long total = all + previousAll;
+      return hits + previousHits < RETRANSMISSIONS_MIN ? 0 : (double) (hits + previousHits) / total;
+    }
+
+    private void rotate(long nowNanos) {
+      long age = nowNanos - sinceNanos;
+      if (age < windowNanos) {
+        return;
+      }
+      boolean recent = age < 2 * windowNanos;
+      previousHits = recent ? hits : 0;
+      previousAll = recent ? all : 0;
+      hits = 0;
+      all = 0;
+      sinceNanos = nowNanos;
+    }
+  }
+}

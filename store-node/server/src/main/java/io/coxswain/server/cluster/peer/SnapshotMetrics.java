@@ -1,0 +1,79 @@
+package io.coxswain.server.cluster.peer;
+
+import static io.coxswain.server.base.metrics.Metric.*;
+
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.Metrics;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleConsumer;
+import java.util.stream.Collectors;
+
+/// Records snapshot transfer metrics for each member. A member's series appears with its first
+/// snapshot. Thread-safe.
+final class SnapshotMetrics implements SnapshotObserver {
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final Metrics metrics;
+  private final DoubleConsumer fileSyncs;
+  private final DoubleConsumer saves;
+  private final Map<Long, AtomicLong> sending = new ConcurrentHashMap<>();
+  private final Map<Long, AtomicLong> receiving = new ConcurrentHashMap<>();
+
+  SnapshotMetrics(Metrics metrics) {
+    this.metrics = metrics;
+    this.fileSyncs = metrics.histogram(SNAPSHOT_FILE_SYNC);
+    this.saves = metrics.histogram(SNAPSHOT_SAVE);
+    metrics.registerMultiCallback(SNAPSHOTS_SENT_RUNNING, () -> byPeer(sending));
+    metrics.registerMultiCallback(SNAPSHOTS_RECEIVED_RUNNING, () -> byPeer(receiving));
+  }
+
+  @Override
+  public void began(Way direction, long peer) {
+    running(direction, peer).incrementAndGet();
+  }
+
+  @Override
+  public void ended(Way direction, long peer, boolean succeeded, long nanos) {
+    running(direction, peer).decrementAndGet();
+    String name = MemberId.format(peer);
+    boolean sent = direction == Way.SENT;
+    if (!succeeded) {
+      count(sent ? SNAPSHOTS_SENT_FAILED : SNAPSHOTS_RECEIVED_FAILED, name);
+      count(sent ? PEER_SENT_FAILURES : PEER_RECEIVED_FAILURES, name);
+      return;
+    }
+    count(sent ? SNAPSHOTS_SENT : SNAPSHOTS_RECEIVED, name);
+    metrics
+        .histogram(sent ? SNAPSHOTS_SENT_TIME : SNAPSHOTS_RECEIVED_TIME, name)
+        .accept(nanos / NANOS_PER_SECOND);
+    if (!sent) {
+      saves.accept(nanos / NANOS_PER_SECOND);
+    }
+  }
+
+  @Override
+  public void fileSynced(long nanos) {
+    fileSyncs.accept(nanos / NANOS_PER_SECOND);
+  }
+
+  private AtomicLong running(Way direction, long peer) {
+    return (direction == Way.SENT ? sending : receiving)
+        .computeIfAbsent(peer, _ -> new AtomicLong());
+  }
+
+  private void count(Metric metric, String peer) {
+    metrics.counter(metric, peer).increment();
+  }
+
+  private static Map<List<String>, Double> byPeer(Map<Long, AtomicLong> running) {
+    return running.entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                peer -> List.of(MemberId.format(peer.getKey())),
+                peer -> peer.getValue().doubleValue()));
+  }
+}

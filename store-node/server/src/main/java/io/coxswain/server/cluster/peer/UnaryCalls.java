@@ -1,0 +1,156 @@
+package io.coxswain.server.cluster.peer;
+
+import io.coxswain.api.peer.ForwardReply;
+import io.coxswain.api.peer.ForwardRequest;
+import io.coxswain.api.peer.PeerGrpc;
+import io.coxswain.api.peer.RecallReply;
+import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.server.cluster.peer.codec.Checksums;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
+
+/// Makes unary gRPC calls to peers, on dedicated connections. Thread-safe. Futures complete on an
+/// event loop, and fail with gRPC's `StatusRuntimeException` or `StatusException`.
+final class UnaryCalls implements AutoCloseable {
+  private final PeerIdentity self;
+  private final Dialer dialer;
+  private final PeerLoops loops;
+  private final LongFunction<Optional<InetAddress>> pinned;
+  private final Map<Long, Line> channelsByMember = new ConcurrentHashMap<>();
+
+  /// The channels to one member. A dropped packet blocks its whole connection, so telemetry and
+  /// padded probes, which send full-size packets, do not share one with lease renewals.
+  private record Line(
+      List<URI> addresses,
+      ManagedChannel requests,
+      ManagedChannel telemetry,
+      ManagedChannel probes) {
+
+    ManagedChannel channelFor(ForwardRequest request) {
+      if (request.hasPadding()) {
+        return probes;
+      }
+      return request.hasAssessment() ? telemetry : requests;
+    }
+
+    List<ManagedChannel> channels() {
+      return List.of(requests, telemetry, probes);
+    }
+  }
+
+  /// @param pinned see [Link#pinnedTo()]
+  UnaryCalls(
+      PeerIdentity self,
+      Dialer dialer,
+      PeerLoops loops,
+      LongFunction<Optional<InetAddress>> pinned) {
+    this.pinned = pinned;
+    this.self = self;
+    this.dialer = dialer;
+    this.loops = loops;
+  }
+
+  /// Creates channels to the first address of each of these members, and closes all other channels.
+  void update(Map<Long, List<URI>> members) {
+    channelsByMember
+        .entrySet()
+        .removeIf(entry -> {
+          boolean gone = !entry.getValue().addresses().equals(members.get(entry.getKey()));
+          if (gone) {
+            entry.getValue().channels().forEach(ManagedChannel::shutdown);
+          }
+          return gone;
+        });
+    members.forEach((id, addresses) ->
+        channelsByMember.computeIfAbsent(
+            id,
+            _ ->
+                new Line(
+                    addresses, dial(id, addresses), dial(id, addresses), dial(id, addresses))));
+  }
+
+  private ManagedChannel dial(long id, List<URI> addresses) {
+    return dialer.channel(addresses.getFirst(), () -> pinned.apply(id), loops.bulk());
+  }
+
+  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout) {
+    Line peer = channelsByMember.get(to);
+    if (peer == null) {
+      return CompletableFuture.failedFuture(
+          Status.UNAVAILABLE
+              .withDescription("member %x is unknown to this member".formatted(to))
+              .asException());
+    }
+    ManagedChannel channel = peer.channelFor(request);
+    channel.resetConnectBackoff();
+    ForwardRequest addressed =
+        Checksums.withChecksum(request.toBuilder().setRoute(self.routeTo(to)));
+    CompletableFuture<ForwardReply> reply =
+        invoke(channel, timeout, (stub, response) -> stub.forward(addressed, response));
+    return reply
+        .whenComplete((_, failure) -> {
+          if (failure != null && !channel.equals(peer.requests()) && timedOut(failure)) {
+            // Reconnect, because TCP's retransmission backoff would continue after the network
+            // recovers.
+            channel.enterIdle();
+          }
+        })
+        .thenApply(UnaryCalls::requireIntact);
+  }
+
+  private static boolean timedOut(Throwable failure) {
+    return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
+  }
+
+  private static ForwardReply requireIntact(ForwardReply reply) {
+    if (!Checksums.isIntact(reply)) {
+      throw Checksums.DAMAGED.asRuntimeException();
+    }
+    return reply;
+  }
+
+  /// Makes the next call use a new connection. The old one may lead to a host that disappeared
+  /// without closing it, or to an address from a stale DNS lookup.
+  void redial(long to) {
+    Line peer = channelsByMember.get(to);
+    if (peer != null) {
+      peer.channels().forEach(ManagedChannel::enterIdle);
+    }
+  }
+
+  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration timeout) {
+    ManagedChannel channel = dialer.channel(address, Optional::empty, loops.bulk());
+    CompletableFuture<RecallReply> reply =
+        invoke(channel, timeout, (stub, response) -> stub.recall(request, response));
+    return reply.whenComplete((_, _) -> channel.shutdown());
+  }
+
+  private static <T> CompletableFuture<T> invoke(
+      ManagedChannel channel,
+      Duration timeout,
+      BiConsumer<PeerGrpc.PeerStub, StreamObserver<T>> call) {
+    SingleAnswer<T> response = new SingleAnswer<>();
+    call.accept(
+        PeerGrpc.newStub(channel).withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
+        response);
+    return response.future();
+  }
+
+  @Override
+  public void close() {
+    channelsByMember.values().forEach(peer -> peer.channels().forEach(ManagedChannel::shutdownNow));
+    channelsByMember.clear();
+  }
+}

@@ -1,0 +1,17 @@
+/// **The peer transport.**
+///
+/// Carries Raft messages, unary calls and snapshots between members over `coxswain.peer.v1`, keeps a separate connection for each purpose, and
+/// measures round-trip times. A direct connection for Raft messages switches from gRPC to plain frames (`FrameUpgrade`).
+///
+/// - Sending never blocks. A message that cannot be sent is dropped and reported.
+/// - A heartbeat or a vote never waits behind an append, a unary call or a snapshot: it has its own connection, and its own event loop at both ends.
+/// - Messages from another cluster or for another member are rejected.
+/// - Every buffer is bounded by count and by bytes.
+/// - Host names are resolved again for every connection attempt. If a name does not lead to a member that has connected to this one, the
+///   address of that connection is dialed too.
+///
+/// Start reading at `PeerTransport`, then `Link`.
+@NullMarked
+package io.coxswain.server.cluster.peer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package io.coxswain.server.cluster.state;
+
+import io.coxswain.raft.Message;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.timing.Deadlines;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Tracks the Raft log entries that members need after the snapshots that they are receiving. Without them, a transfer that outlasts
+/// `--snapshot-count` writes would be followed by another, for as long as the writes continue. Thread-safe.
+///
+/// A hold ends when the transfer fails, when the member has been sent all committed entries, or when nothing is sent to it any more.
+public final class LogHolds {
+  private final Clock clock;
+  private final Deadlines deadlines;
+  private final Map<Long, Hold> holds = new ConcurrentHashMap<>();
+
+  /// @param usedNanos the end of the transfer, or the last append after it; empty during the transfer
+  private record Hold(long index, OptionalLong usedNanos) {}
+
+  public LogHolds(Clock clock, Deadlines deadlines) {
+    this.clock = clock;
+    this.deadlines = deadlines;
+  }
+
+  void transferBegan(long member, long index) {
+    holds.put(member, new Hold(index, OptionalLong.empty()));
+  }
+
+  void transferEnded(long member, boolean accepted) {
+    OptionalLong now = OptionalLong.of(clock.nanoTime());
+    holds.computeIfPresent(member, (_, hold) -> accepted ? new Hold(hold.index, now) : null);
+  }
+
+  /// Renews or ends the receiver's hold. Called for every message sent to another member.
+  public void onSent(Message message) {
+    if (holds.isEmpty() || !(message instanceof Message.Append append)) {
+      return;
+    }
+    Hold hold = holds.get(append.to());
+    if (hold == null || hold.usedNanos.isEmpty()) {
+      return;
+    }
+    if (append.prevIndex() >= append.commit()) {
+      holds.remove(append.to(), hold);
+    } else {
+      holds.replace(append.to(), hold, new Hold(hold.index, OptionalLong.of(clock.nanoTime())));
+    }
+  }
+
+  /// The index after which the log is needed, or `Long.MAX_VALUE`.
+  public long neededAfter() {
+    long now = clock.nanoTime();
+    long timeoutNanos = deadlines.snapshotIdleTimeout().toNanos();
+    holds.values().removeIf(hold -> now - hold.usedNanos.orElse(now) > timeoutNanos);
+    return holds.values().stream().mapToLong(Hold::index).min().orElse(Long.MAX_VALUE);
+  }
+}

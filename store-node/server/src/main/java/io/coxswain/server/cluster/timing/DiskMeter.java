@@ -1,0 +1,148 @@
+package io.coxswain.server.cluster.timing;
+
+import io.coxswain.api.telemetry.DiskTelemetry;
+import io.coxswain.diagnosis.Fitness;
+import io.coxswain.server.base.world.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Measures the WAL disk: the duration of each fsync, and the age of the oldest entry that waits
+/// for one. Thread-safe.
+public final class DiskMeter {
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  /// With fewer samples, the p99 is little more than the slowest fsync.
+  private static final int SYNCS_FOR_P99 = 200;
+
+  private static final int SYNCS_MIN = 5;
+
+  /// The window for the fastest fsync. It matches the window of the run-queue delay, because the
+  /// diagnosis compares the two.
+  private static final int FLOOR_SECONDS = 25;
+
+  private static final long FLOOR_AGE_NANOS_MAX = 5_000_000_000L;
+
+  private final Clock clock;
+  private final SlidingHistogram syncs;
+  private volatile SlidingHistogram lastMinute;
+  private volatile SlidingHistogram sinceSettling;
+  private final AtomicLong longestSyncNanos = new AtomicLong();
+  private final SettledPeaks stalls = new SettledPeaks(Duration.ofMillis(Fitness.STALL_MILLIS));
+
+  /// Batches submitted to the WAL writer and not yet on disk. Guarded by its own monitor.
+  private final ArrayDeque<Handed> waiting = new ArrayDeque<>();
+
+  private long persistedNanos;
+
+  /// The monitor of this object guards both it and `syncedNanos`.
+  private final WindowedMinimum floor = new WindowedMinimum(FLOOR_SECONDS);
+
+  private long syncedNanos;
+
+  public DiskMeter(Clock clock) {
+    this.persistedNanos = clock.nanoTime();
+    this.clock = clock;
+    this.lastMinute = oneMinuteHistogram(clock);
+    this.sinceSettling = SlidingHistogram.ofAnHour(clock);
+    this.syncs = SlidingHistogram.ofAnHour(clock);
+  }
+
+  private static SlidingHistogram oneMinuteHistogram(Clock clock) {
+    return new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
+  }
+
+  /// Sets whether the member is starting or catching up. Slow fsyncs from that period are discarded
+  /// afterwards, like the pauses that may explain them.
+  void setSettling(boolean settling) {
+    if (stalls.isSettling() && !settling) {
+      lastMinute = oneMinuteHistogram(clock);
+      sinceSettling = SlidingHistogram.ofAnHour(clock);
+    }
+    stalls.setSettling(settling);
+  }
+
+  /// Records the duration of a completed fsync.
+  public void recordFsync(long nanos) {
+    syncs.record(nanos);
+    lastMinute.record(nanos);
+    sinceSettling.record(nanos);
+    longestSyncNanos.accumulateAndGet(nanos, Math::max);
+    synchronized (floor) {
+      syncedNanos = clock.nanoTime();
+      floor.add(syncedNanos, nanos);
+    }
+  }
+
+  /// Returns the longest fsync since the last call, or 0 if there was none. It resets the value, so
+  /// there must be only one caller.
+  public long takeLongestSyncNanos() {
+    return longestSyncNanos.getAndSet(0);
+  }
+
+  /// Records that a batch was submitted to the WAL writer.
+  ///
+  /// @param sequence the batch's sequence number, which increases with each batch
+  public void onSubmitted(long sequence) {
+    synchronized (waiting) {
+      waiting.addLast(new Handed(sequence, clock.nanoTime()));
+    }
+  }
+
+  /// Records that every batch up to and including `sequence` is on disk.
+  public void onPersisted(long sequence) {
+    long now = clock.nanoTime();
+    synchronized (waiting) {
+      while (!waiting.isEmpty() && waiting.getFirst().sequence() <= sequence) {
+        // A disk may stall in the write as well as in the sync.
+        stalls.record(now, Math.min(now - waiting.removeFirst().atNanos(), now - persistedNanos));
+        persistedNanos = now;
+      }
+    }
+  }
+
+  /// The distribution of fsync durations in the last hour.
+  public Figures figures() {
+    return syncs.figures();
+  }
+
+  /// The age of the oldest batch that is not on disk, or 0 if there is none. A hung disk shows here
+  /// first, because an fsync is measured only when it completes.
+  public long oldestUnsyncedNanos() {
+    synchronized (waiting) {
+      return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.getFirst().atNanos();
+    }
+  }
+
+  /// The disk measurements for the diagnosis.
+  public DiskTelemetry telemetry(long nowNanos) {
+    return DiskTelemetry.newBuilder()
+        .setP99Millis(p99OrMedianMillis(figures()))
+        .setRecentMillis(p99OrMedianMillis(lastMinute.figures()))
+        .setSettledMedianMillis(medianMillis(sinceSettling.figures()))
+        .setFloorMillis(floorNanos(nowNanos) / NANOS_PER_MILLI)
+        .setStalls(stalls.summary(nowNanos))
+        .setUnsyncedMillis(oldestUnsyncedNanos() / NANOS_PER_MILLI)
+        .build();
+  }
+
+  private long floorNanos(long nowNanos) {
+    synchronized (floor) {
+      boolean known =
+          floor.seconds() == FLOOR_SECONDS && nowNanos - syncedNanos < FLOOR_AGE_NANOS_MAX;
+      return known ? floor.smallest(0) : 0;
+    }
+  }
+
+  private static double p99OrMedianMillis(Figures syncs) {
+    return syncs.samples() >= SYNCS_FOR_P99
+        ? syncs.p99Nanos() / NANOS_PER_MILLI
+        : medianMillis(syncs);
+  }
+
+  private static double medianMillis(Figures syncs) {
+    return syncs.samples() < SYNCS_MIN ? 0 : syncs.p50Nanos() / NANOS_PER_MILLI;
+  }
+
+  private record Handed(long sequence, long atNanos) {}
+}

@@ -1,0 +1,125 @@
+package io.coxswain.server.cluster.timing;
+
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.diagnosis.Recurrence;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Records durations above a threshold, with timestamps. Samples within one second are merged into
+/// one peak, because a single pause delays many responses. Thread-safe.
+public final class PeakLog {
+  /// Shorter delays are normal scheduling noise.
+  public static final Duration NOISE = Duration.ofMillis(20);
+
+  /// The planner of an earlier release estimates a tail from this many peaks. It may lead during an upgrade.
+  private static final int EXCEEDANCES_MAX = 50;
+
+  private static final long SECOND_NANOS = 1_000_000_000L;
+  private static final long MINUTE_NANOS = 60 * SECOND_NANOS;
+  private static final long RECENT_NANOS = 300 * SECOND_NANOS;
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  private final long thresholdNanos;
+  private final long windowNanos;
+
+  /// The newest first.
+  private final ArrayDeque<Peak> peaks = new ArrayDeque<>();
+
+  private record Peak(long atNanos, long nanos) {}
+
+  public PeakLog(Duration threshold, Duration window) {
+    this.thresholdNanos = threshold.toNanos();
+    this.windowNanos = window.toNanos();
+  }
+
+  /// Records a duration if it exceeds the threshold. Other calls take no lock.
+  public void record(long nowNanos, long nanos) {
+    if (nanos > thresholdNanos) {
+      add(nowNanos, nanos);
+    }
+  }
+
+  private synchronized void add(long nowNanos, long nanos) {
+    evictExpired(nowNanos);
+    boolean same = !peaks.isEmpty() && nowNanos - peaks.getFirst().atNanos < SECOND_NANOS;
+    Peak before = same ? peaks.removeFirst() : new Peak(nowNanos, 0);
+    peaks.addFirst(new Peak(before.atNanos, Math.max(before.nanos, nanos)));
+  }
+
+  private void evictExpired(long nowNanos) {
+    while (!peaks.isEmpty() && nowNanos - peaks.getLast().atNanos > windowNanos) {
+      peaks.removeLast();
+    }
+  }
+
+  private synchronized List<Peak> current(long nowNanos) {
+    evictExpired(nowNanos);
+    return List.copyOf(peaks);
+  }
+
+  /// Summarizes the peaks of the whole window.
+  public Peaks summary(long nowNanos) {
+    List<Peak> all = current(nowNanos);
+    if (all.isEmpty()) {
+      return Peaks.getDefaultInstance();
+    }
+    int count = all.size();
+    long[] sizes = new long[count];
+    long recent = 0;
+    long lastMinute = 0;
+    for (int i = 0; i < count; i++) {
+      sizes[i] = all.get(i).nanos;
+      long age = nowNanos - all.get(i).atNanos;
+      recent = age < RECENT_NANOS ? Math.max(recent, sizes[i]) : recent;
+      lastMinute = age < MINUTE_NANOS ? Math.max(lastMinute, sizes[i]) : lastMinute;
+    }
+    Arrays.sort(sizes);
+    int exceedances = Math.min(count, EXCEEDANCES_MAX);
+    long threshold = count > exceedances ? sizes[count - exceedances - 1] : thresholdNanos;
+    double mean = Arrays.stream(sizes, count - exceedances, count).average().orElseThrow();
+    Peak recurring = recurringPeak(all, sizes[count - 1], nowNanos);
+    return Peaks.newBuilder()
+        .setCount(count)
+        .setLongestMillis(sizes[count - 1] / NANOS_PER_MILLI)
+        .setSecondLongestMillis(count > 1 ? sizes[count - 2] / NANOS_PER_MILLI : 0)
+        .setRecurringMillis(recurring.nanos / NANOS_PER_MILLI)
+        .setRecurringAgeMillis(ageMillis(recurring, nowNanos))
+        .setLastMinuteMillis(lastMinute / NANOS_PER_MILLI)
+        .setRecentMillis(recent / NANOS_PER_MILLI)
+        .setNewestAgeMillis(ageMillis(all.getFirst(), nowNanos))
+        .setExceedances(exceedances)
+        .setThresholdMillis(threshold / NANOS_PER_MILLI)
+        .setMeanExcessMillis((mean - threshold) / NANOS_PER_MILLI)
+        .build();
+  }
+
+  /// Finds the largest peaks that still recur, by halving the size threshold until the peaks above
+  /// it form an ongoing series. Old large peaks then do not hide a current problem, and current
+  /// noise does not keep an old problem alive.
+  ///
+  /// @return the median size of the series, with the timestamp of its oldest peak
+  private Peak recurringPeak(List<Peak> all, long longest, long nowNanos) {
+    for (long size = longest; size > thresholdNanos; size /= 2) {
+      long above = size / 2;
+      List<Peak> large =
+          all.stream()
+              .filter(peak -> peak.nanos > above)
+              .limit(2L * Recurrence.EVENTS_MAX)
+              .toList();
+      List<Long> ages = large.stream().map(peak -> ageMillis(peak, nowNanos)).toList();
+      if (Recurrence.isOngoing(ages)) {
+        List<Peak> newest = large.subList(0, Recurrence.currentEvents(ages));
+        long median = newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2];
+        return new Peak(newest.getLast().atNanos, Math.min(size, median));
+      }
+    }
+    return new Peak(nowNanos, 0);
+  }
+
+  private static long ageMillis(Peak peak, long nowNanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nowNanos - peak.atNanos);
+  }
+}

@@ -1,0 +1,144 @@
+package io.coxswain.server.cluster.tuning;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.diagnosis.Fitness;
+import io.coxswain.diagnosis.LeaderPlacement;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Transfers leadership away from a tie-breaker or an unhealthy member, or to a better site.
+/// Confined to the [Tuner]'s lane.
+///
+/// Writes are blocked during every attempt, so the same cooldown follows failed and successful
+/// transfers.
+final class LeaderMoves {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderMoves.class);
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private final Mailbox<ConsensusEvent> consensus;
+  private final Supplier<Health> health;
+  private long allowedFromNanos;
+  private long commitBefore;
+  private long attemptTerm;
+
+  LeaderMoves(Mailbox<ConsensusEvent> consensus, Supplier<Health> health, long nowNanos) {
+    this.consensus = consensus;
+    this.health = health;
+    this.allowedFromNanos = nowNanos;
+  }
+
+  /// Starts a leader transfer if one is needed. Call it once per round.
+  ///
+  /// @param ineligible the voters that should not lead, including tie-breakers
+  void maybeTransferLeadership(
+      RaftStatus status,
+      ClusterTelemetry cluster,
+      Assessment assessment,
+      List<Long> ineligible,
+      long nowNanos) {
+    boolean tieBreaker = cluster.isTieBreaker(status.id());
+    if (tieBreaker && cluster.isLeader() && status.term() != attemptTerm) {
+      allowedFromNanos = nowNanos;
+    }
+    // A tie-breaker transfers at once, so it cannot use the previous round's commit index to find
+    // the voters that keep up.
+    List<Long> caughtUp =
+        tieBreaker
+            ? votersCaughtUpTo(status, status.commit())
+            : wellConnected(votersCaughtUpTo(status, commitBefore));
+    commitBefore = status.commit();
+    if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
+      return;
+    }
+    Optional<Long> successor =
+        tieBreaker
+            ? chooseNonTieBreaker(cluster, assessment, caughtUp)
+            : chooseHealthierVoter(status, cluster, ineligible, caughtUp)
+                .or(() -> chooseVoterInBetterSite(cluster, assessment, caughtUp));
+    successor.ifPresent(id -> {
+      attemptTerm = status.term();
+      allowedFromNanos = nowNanos + Fitness.TRANSFER_INTERVAL_MILLIS_MIN * NANOS_PER_MILLI;
+      consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
+    });
+  }
+
+  /// Drops the voters that the health check excludes, so that a transfer does not undo its move to
+  /// the best-connected voter.
+  private List<Long> wellConnected(List<Long> voters) {
+    List<Long> ineligible = health.get().getIneligibleIdsList();
+    return voters.stream().filter(id -> !ineligible.contains(id)).toList();
+  }
+
+  private static Optional<Long> chooseNonTieBreaker(
+      ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
+    Optional<Long> successor =
+        Fitness.successorOfTieBreaker(cluster, assessment.getUnfitIdsList(), caughtUp);
+    successor.ifPresent(id ->
+        LOG.atInfo()
+            .addKeyValue("member", MemberId.format(id))
+            .log("transferring leadership because this member is a tie-breaker"));
+    return successor;
+  }
+
+  private static Optional<Long> chooseHealthierVoter(
+      RaftStatus status, ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
+    List<Fitness.Heir> candidates =
+        status.progress().entrySet().stream()
+            .filter(peer -> caughtUp.contains(peer.getKey()))
+            .map(peer -> candidate(status, peer.getKey(), peer.getValue()))
+            .toList();
+    Optional<Long> successor =
+        Fitness.successor(
+            cluster,
+            ineligible,
+            candidates,
+            status.timing().current().electionNanos() / NANOS_PER_MILLI);
+    successor.ifPresent(id ->
+        LOG.atWarn()
+            .addKeyValue("member", MemberId.format(id))
+            .log("transferring leadership to a healthier voter"));
+    return successor;
+  }
+
+  private static Fitness.Heir candidate(RaftStatus status, long id, RaftStatus.PeerProgress peer) {
+    return new Fitness.Heir(id, Math.min(peer.match(), status.commit()) > status.persisted());
+  }
+
+  private static Optional<Long> chooseVoterInBetterSite(
+      ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
+    if (assessment.getPlacement().getTarget().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Long> successor =
+        new LeaderPlacement(cluster, assessment.getUnfitIdsList())
+            .successor(assessment.getPlacement(), caughtUp);
+    successor.ifPresent(id ->
+        LOG.atInfo()
+            .addKeyValue("member", MemberId.format(id))
+            .addKeyValue("site", assessment.getPlacement().getTarget())
+            .log("transferring leadership to a preferred site or one with a lower write latency"));
+    return successor;
+  }
+
+  /// The other voters that respond and have the entries up to this index.
+  private static List<Long> votersCaughtUpTo(RaftStatus status, long index) {
+    return status.progress().entrySet().stream()
+        .filter(peer ->
+            !peer.getValue().learner()
+                && peer.getValue().recentlyActive()
+                && peer.getValue().match() >= index)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+}

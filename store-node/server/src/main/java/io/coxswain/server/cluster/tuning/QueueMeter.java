@@ -1,0 +1,57 @@
+package io.coxswain.server.cluster.tuning;
+
+import io.coxswain.api.telemetry.QueueTelemetry;
+import io.coxswain.diagnosis.Findings;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.cluster.consensus.PendingRequests;
+import io.coxswain.server.cluster.timing.PeakLog;
+import io.coxswain.server.limits.fairness.WriteScheduler;
+import java.time.Duration;
+
+/// Measures how long work waits in this member's queues. Confined to the [Tuner]'s lane.
+///
+/// A write waits first to be proposed, and then to be applied. Rate-limited writes do not count,
+/// because they wait even when the member has spare capacity.
+public final class QueueMeter {
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  private final WriteScheduler scheduler;
+  private final PendingRequests<?> proposed;
+  private final PeakLog backlog = new PeakLog(PeakLog.NOISE, Duration.ofMinutes(5));
+
+  /// An index that has been ready to apply since `dueNanos`.
+  private long dueIndex;
+
+  private long dueNanos;
+
+  public QueueMeter(WriteScheduler scheduler, PendingRequests<?> proposed) {
+    this.scheduler = scheduler;
+    this.proposed = proposed;
+  }
+
+  /// How long committed entries have waited to be applied. Call it once per round.
+  long measureApplyLagNanos(RaftStatus status, long nowNanos) {
+    if (status.applied() >= dueIndex || status.installingSnapshot()) {
+      dueIndex = Math.min(status.commit(), status.persisted());
+      dueNanos = nowNanos;
+    }
+    return nowNanos - dueNanos;
+  }
+
+  QueueTelemetry read(
+      boolean hasLeader, long queuedNanos, long applyNanos, boolean isSettling, long nowNanos) {
+    long writeNanos = Math.max(scheduler.oldestNanos(), proposed.oldestNanos(nowNanos));
+    int writes = scheduler.queueLength() + proposed.size();
+    boolean many = writes >= Findings.MANY_WRITES && hasLeader;
+    if (!isSettling) {
+      backlog.record(nowNanos, Math.max(Math.max(queuedNanos, applyNanos), many ? writeNanos : 0));
+    }
+    return QueueTelemetry.newBuilder()
+        .setConsensusMillis(queuedNanos / NANOS_PER_MILLI)
+        .setApplyMillis(applyNanos / NANOS_PER_MILLI)
+        .setWriteMillis(writeNanos / NANOS_PER_MILLI)
+        .setWrites(writes)
+        .setBacklog(backlog.summary(nowNanos))
+        .build();
+  }
+}

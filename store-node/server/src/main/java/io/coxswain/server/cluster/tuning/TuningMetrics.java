@@ -1,0 +1,105 @@
+package io.coxswain.server.cluster.tuning;
+
+import io.coxswain.api.telemetry.Campaign;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.diagnosis.Cause;
+import io.coxswain.diagnosis.Findings;
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.cluster.timing.CampaignLog;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Telemetry and findings as metrics.
+public final class TuningMetrics {
+  private static final double MILLIS_PER_SECOND = 1e3;
+
+  private TuningMetrics() {}
+
+  /// Registers the metrics, which are computed on each scrape.
+  public static void bind(Metrics metrics, long memberId, Tuner tuner, CampaignLog campaigns) {
+    metrics.registerCallback(
+        Metric.TIMING_TARGET,
+        () -> tuner.assessment().getTarget().getElectionMillis() / MILLIS_PER_SECOND);
+    metrics.registerCallback(
+        Metric.UNFIT, () -> tuner.assessment().getUnfitIdsList().contains(memberId) ? 1 : 0);
+    for (Cause cause : Cause.values()) {
+      metrics.registerCallback(
+          Metric.FINDING,
+          () ->
+              tuner.assessment().getFindingsList().stream()
+                  .filter(finding -> finding.getCause().equals(cause.label()))
+                  .mapToDouble(TuningMetrics::severity)
+                  .sum(),
+          cause.label());
+    }
+    metrics.registerMultiCallback(
+        Metric.CULPRIT,
+        () ->
+            Findings.of(tuner.assessment()).stream()
+                .collect(
+                    Collectors.toMap(
+                        finding -> List.of(finding.getCause(), finding.getCulprit()),
+                        TuningMetrics::severity,
+                        Math::max)));
+    for (Campaign.Trigger trigger :
+        EnumSet.complementOf(EnumSet.of(Campaign.Trigger.UNRECOGNIZED))) {
+      metrics.registerCallback(
+          Metric.CAMPAIGNS,
+          () -> (double) campaigns.count(trigger),
+          trigger.name().toLowerCase(Locale.ROOT));
+    }
+    bind(metrics, tuner::telemetry);
+  }
+
+  private static double severity(Finding finding) {
+    return finding.getHarmful() ? 2 : 1;
+  }
+
+  private static void bind(Metrics metrics, Supplier<Telemetry> own) {
+    metrics.registerCallback(Metric.TIMER_SHARE, () -> own.get().getTimerShare());
+    metrics.registerCallback(Metric.THROTTLED, () -> own.get().getHost().getThrottledShare());
+    metrics.registerCallback(Metric.RUN_QUEUE, () -> own.get().getHost().getRunQueueShare());
+    metrics.registerCallback(Metric.STEAL, () -> own.get().getHost().getStealShare());
+    metrics.registerCallback(Metric.PRESSURE, () -> own.get().getHost().getCpuPressure(), "cpu");
+    metrics.registerCallback(Metric.PRESSURE, () -> own.get().getHost().getIoPressure(), "io");
+    metrics.registerCallback(
+        Metric.PRESSURE, () -> own.get().getHost().getMemoryPressure(), "memory");
+    metrics.registerCallback(
+        Metric.QUEUE_AGE,
+        () -> own.get().getQueues().getConsensusMillis() / MILLIS_PER_SECOND,
+        "consensus");
+    metrics.registerCallback(
+        Metric.QUEUE_AGE,
+        () -> own.get().getQueues().getApplyMillis() / MILLIS_PER_SECOND,
+        "apply");
+    metrics.registerCallback(
+        Metric.QUEUE_AGE,
+        () -> own.get().getQueues().getWriteMillis() / MILLIS_PER_SECOND,
+        "write");
+
+    metrics.registerMultiCallback(
+        Metric.DISTANCE,
+        () ->
+            own.get().getLinksList().stream()
+                .filter(LinkTelemetry::hasRoundTripMillis)
+                .collect(
+                    Collectors.toMap(
+                        link -> List.of(MemberId.format(link.getMemberId())),
+                        link -> link.getRoundTripMillis() / MILLIS_PER_SECOND)));
+    metrics.registerMultiCallback(
+        Metric.TCP_ROUND_TRIP,
+        () ->
+            own.get().getLinksList().stream()
+                .collect(
+                    Collectors.toMap(
+                        link -> List.of(MemberId.format(link.getMemberId())),
+                        link -> link.getTcpRoundTripMillis() / MILLIS_PER_SECOND)));
+  }
+}

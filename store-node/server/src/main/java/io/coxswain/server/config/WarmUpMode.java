@@ -1,8 +1,0 @@
-package io.coxswain.server.config;
-
-/// The value of `--warm-up`.
-public enum WarmUpMode {
-  IDLE,
-  OFF,
-  TRAINING
-}

@@ -1,0 +1,58 @@
+package io.coxswain.server.frontend.admin;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.AuthSummary;
+import io.coxswain.api.admin.DescribeAuthResponse;
+import io.coxswain.api.admin.User;
+import io.coxswain.api.auth.Role;
+import io.coxswain.api.etcd.AuthRoleGetRequest;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.statemachine.auth.AuthReads;
+import java.util.Optional;
+
+/// Converts all users and roles to the admin API's messages, without password hashes.
+final class AuthDescription {
+  private AuthDescription() {}
+
+  static AuthSummary summary(AuthReads auth) {
+    return AuthSummary.newBuilder()
+        .setEnabled(auth.isEnabled())
+        .setRevision(auth.revision())
+        .build();
+  }
+
+  static DescribeAuthResponse of(AuthReads auth) {
+    // Read the revision first. After a concurrent change it is then stale, so the caller fetches
+    // the description again.
+    DescribeAuthResponse.Builder response =
+        DescribeAuthResponse.newBuilder().setSummary(summary(auth));
+    for (String name : auth.users().getUsersList()) {
+      auth.password(name)
+          .ifPresent(password ->
+              response.addUsers(
+                  User.newBuilder()
+                      .setName(name)
+                      .setNoPassword(password.noPassword())
+                      .addAllRoles(
+                          auth.rolesOf(name).stream().map(ByteString::toStringUtf8).toList())));
+    }
+    for (String name : auth.roles().getRolesList()) {
+      role(auth, name).ifPresent(response::addRoles);
+    }
+    return response.build();
+  }
+
+  /// Returns empty if the role was deleted concurrently.
+  private static Optional<Role> role(AuthReads auth, String name) {
+    try {
+      return Optional.of(
+          Role.newBuilder()
+              .setName(ByteString.copyFromUtf8(name))
+              .addAllKeyPermission(
+                  auth.role(AuthRoleGetRequest.newBuilder().setRole(name).build()).getPermList())
+              .build());
+    } catch (RequestFailed gone) {
+      return Optional.empty();
+    }
+  }
+}

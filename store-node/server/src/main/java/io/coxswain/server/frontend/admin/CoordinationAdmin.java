@@ -1,0 +1,70 @@
+package io.coxswain.server.frontend.admin;
+
+import io.coxswain.api.admin.UpdateCoordinationRequest;
+import io.coxswain.api.admin.UpdateCoordinationResponse;
+import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.statemachine.contract.Proposals;
+import io.coxswain.server.statemachine.contract.Reads;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import io.grpc.Status;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Reads and updates the coordination record for [AdminService].
+///
+/// @param applied the record as far as this member has applied its log
+public record CoordinationAdmin(
+    Proposals proposals,
+    Reads reads,
+    Supplier<FeatureLevel> level,
+    Supplier<CoordinationRecord> applied) {
+  private static final int CONTENT_BYTES_MAX = 256 << 10;
+
+  CompletableFuture<CoordinationRecord> read() {
+    return reads.linearizable().thenApply(_ -> applied.get());
+  }
+
+  /// @throws IllegalArgumentException if the content is too large
+  CompletableFuture<UpdateCoordinationResponse> update(UpdateCoordinationRequest request) {
+    if (request.getContent().size() > CONTENT_BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "the coordination record has %d bytes, and the limit is %d"
+              .formatted(request.getContent().size(), CONTENT_BYTES_MAX));
+    }
+    // The read lets this member catch up if the feature level was just raised through another
+    // member.
+    return isSupported() ? propose(request) : read().thenCompose(_ -> propose(request));
+  }
+
+  private boolean isSupported() {
+    return !level.get().isBelow(RequestKind.COORDINATION.level());
+  }
+
+  private CompletableFuture<UpdateCoordinationResponse> propose(UpdateCoordinationRequest request) {
+    if (!isSupported()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(
+              "sites need feature level 2, and the cluster is at level 1; upgrade all members,"
+                  + " then raise the level (docs/upgrade.md)")
+          .asRuntimeException();
+    }
+    CoordinationRecord next =
+        CoordinationRecord.newBuilder()
+            .setVersion(request.getExpectedVersion() + 1)
+            .setContent(request.getContent())
+            .build();
+    return proposals
+        .propose(RequestKind.COORDINATION, next)
+        .thenApply(result -> requireStored((UpdateCoordinationResponse) result.response()));
+  }
+
+  private static UpdateCoordinationResponse requireStored(UpdateCoordinationResponse response) {
+    if (response.getVersion() == 0) {
+      throw Status.ABORTED
+          .withDescription("the coordination record has another version; read it again and retry")
+          .asRuntimeException();
+    }
+    return response;
+  }
+}

@@ -1,0 +1,54 @@
+package io.coxswain.server.frontend.admin;
+
+import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.StandbyChange;
+import io.coxswain.api.standby.StandbyGrpc;
+import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.server.statemachine.apply.StandbyChanges;
+import io.coxswain.server.statemachine.contract.Proposals;
+import io.coxswain.server.statemachine.contract.Reads;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// Implements `coxswain.standby.v1.Standby`, which reads and changes the cluster's standby state.
+public final class StandbyService extends StandbyGrpc.StandbyImplBase {
+  private final Proposals proposals;
+  private final Reads reads;
+  private final AppliedStatus status;
+
+  /// Reads the status that this member has applied.
+  public interface AppliedStatus {
+    StandbyStatus read() throws IOException;
+  }
+
+  public StandbyService(Proposals proposals, Reads reads, AppliedStatus status) {
+    this.proposals = proposals;
+    this.reads = reads;
+    this.status = status;
+  }
+
+  @Override
+  public void describe(DescribeStandbyRequest request, StreamObserver<StandbyStatus> client) {
+    Answers.send(client, reads.linearizable().thenApply(_ -> readStatus()));
+  }
+
+  private StandbyStatus readStatus() {
+    try {
+      return status.read();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  @Override
+  public void change(StandbyChange request, StreamObserver<StandbyStatus> client) {
+    Answers.sendIfValid(
+        client,
+        () ->
+            proposals
+                .propose(RequestKind.STANDBY, StandbyChanges.admit(request))
+                .thenApply(applied -> (StandbyStatus) applied.response()));
+  }
+}

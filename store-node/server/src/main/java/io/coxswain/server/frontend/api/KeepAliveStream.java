@@ -1,0 +1,163 @@
+package io.coxswain.server.frontend.api;
+
+import io.coxswain.api.etcd.LeaseKeepAliveRequest;
+import io.coxswain.api.etcd.LeaseKeepAliveResponse;
+import io.coxswain.api.etcd.ResponseHeader;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.frontend.api.access.Access;
+import io.coxswain.server.frontend.api.access.CallerIdentity;
+import io.coxswain.server.frontend.api.response.ChunkedResponses;
+import io.coxswain.server.frontend.api.response.Headers;
+import io.coxswain.server.frontend.api.response.Replies;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.statemachine.contract.Faults;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+
+/// Serves one `LeaseKeepAlive` stream and responds in request order. Called only on the client's
+/// event loop.
+///
+/// etcd's clients renew all their leases on one stream, and each renewal takes a round trip to a
+/// quorum. Renewals therefore run concurrently: in sequence, fifty leases at a round trip of 400 ms
+/// would take 20 s. A stream always has a slot for one renewal, and borrows more slots from a pool
+/// that all streams share. The pool bounds the memory held by clients that do not read their
+/// responses.
+final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
+
+  static final int BORROWED_MAX = 1024;
+
+  private final RenewalPool pool;
+  private final Holder holder = ChunkedResponses.current().origin().holder();
+
+  private final LongFunction<CompletableFuture<Long>> renew;
+  private final Access access;
+  private final CallerIdentity caller = CallerIdentity.current();
+  private final Headers headers;
+  private final Replies replies;
+  private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
+
+  /// Whether a message has been requested from gRPC and has not arrived yet.
+  private boolean requested;
+
+  /// Renewals whose response has not been sent, oldest first.
+  private final ArrayDeque<Renewal> renewals = new ArrayDeque<>();
+
+  private int borrowed;
+  private boolean clientDone;
+  private boolean closed;
+
+  private record Renewal(long leaseId, ResponseHeader header, CompletableFuture<Long> seconds) {}
+
+  /// @param pool is shared by all streams of the member
+  /// @param renew takes the ID of a lease, and returns its TTL
+  KeepAliveStream(
+      RenewalPool pool,
+      LongFunction<CompletableFuture<Long>> renew,
+      Access access,
+      Headers headers,
+      Replies replies,
+      ServerCallStreamObserver<LeaseKeepAliveResponse> client) {
+    this.pool = pool;
+    this.renew = renew;
+    this.access = access;
+    this.headers = headers;
+    this.replies = replies;
+    this.client = client;
+    client.disableAutoRequest();
+    client.setOnReadyThreshold(1);
+    client.setOnReadyHandler(this::proceed);
+    client.setOnCancelHandler(this::close);
+    client.setOnCloseHandler(this::close);
+    proceed();
+  }
+
+  @Override
+  public void onNext(LeaseKeepAliveRequest request) {
+    requested = false;
+    if (closed) {
+      return;
+    }
+    // Taken before renewing: a renewal must not carry a revision at which the lease is already gone
+    // (etcd lease.go).
+    ResponseHeader header = headers.now();
+    // A waiting renewal must not keep unknown fields, which can be large.
+    LeaseKeepAliveRequest known = LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build();
+    CompletableFuture<Long> seconds =
+        RequestFailed.attempt(
+            () -> access.ifAllowed(caller, known, () -> renew.apply(known.getID())));
+    renewals.add(new Renewal(request.getID(), header, seconds));
+    if (!seconds.isDone()) {
+      replies.whenCompleteOnLoop(seconds, (_, _) -> proceed());
+    }
+    proceed();
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    close();
+  }
+
+  @Override
+  public void onCompleted() {
+    clientDone = true;
+    proceed();
+  }
+
+  private void proceed() {
+    while (!renewals.isEmpty() && renewals.element().seconds().isDone()) {
+      respond(renewals.remove());
+    }
+    if (closed) {
+      return;
+    }
+    if (clientDone && renewals.isEmpty()) {
+      close();
+      client.onCompleted();
+    } else if (client.isReady()) {
+      requestNext();
+    }
+  }
+
+  private void respond(Renewal renewal) {
+    if (renewal.seconds().isCompletedExceptionally()) {
+      close();
+      client.onError(Faults.toStatus(renewal.seconds().exceptionNow()).asRuntimeException());
+      return;
+    }
+    client.onNext(
+        LeaseKeepAliveResponse.newBuilder()
+            .setHeader(renewal.header())
+            .setID(renewal.leaseId())
+            .setTTL(renewal.seconds().resultNow())
+            .build());
+  }
+
+  /// Returns unused slots to the pool, and requests another renewal if there is a slot for it.
+  /// Called when the client has read all responses.
+  private void requestNext() {
+    int needed = renewals.size();
+    if (borrowed > needed) {
+      pool.reduceTo(holder, this, needed);
+      borrowed = needed;
+    } else if (!requested
+        && borrowed < needed
+        && borrowed < BORROWED_MAX
+        && pool.tryBorrow(holder, this, borrowed + 1)) {
+      borrowed++;
+    }
+    if (!requested && borrowed == needed) {
+      requested = true;
+      client.request(1);
+    }
+  }
+
+  private void close() {
+    closed = true;
+    renewals.clear();
+    pool.reduceTo(holder, this, 0);
+    borrowed = 0;
+  }
+}

@@ -1,0 +1,27 @@
+package io.coxswain.server.frontend.api;
+
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.memory.Holdings;
+
+/// Limits the concurrent lease renewals of all keep-alive streams. When the pool is full, a holder
+/// with few renewals can still borrow from a reserve. Thread-safe.
+final class RenewalPool {
+  static final int SIZE = 4096;
+  static final int RESERVED_PER_HOLDER = 256;
+
+  private final Holdings<Object> borrowed = new Holdings<>();
+
+  /// Raises a stream's count by one, to `count`, if there is room.
+  synchronized boolean tryBorrow(Holder holder, Object stream, int count) {
+    boolean fits =
+        borrowed.total() < (borrowed.heldBy(holder) < RESERVED_PER_HOLDER ? 2 * SIZE : SIZE);
+    if (fits) {
+      borrowed.set(holder, stream, count);
+    }
+    return fits;
+  }
+
+  synchronized void reduceTo(Holder holder, Object stream, int count) {
+    borrowed.set(holder, stream, count);
+  }
+}

@@ -1,0 +1,135 @@
+package io.coxswain.server.frontend.api;
+
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.LeaseGrantRequest;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.frontend.api.access.Access;
+import io.coxswain.server.frontend.api.access.CallerIdentity;
+import io.coxswain.server.frontend.api.backend.ApiBackend;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.tenant.TenantExcess;
+import io.coxswain.server.limits.tenant.TenantResource;
+import io.coxswain.server.statemachine.contract.MemberFacts;
+import io.coxswain.server.statemachine.contract.Reads;
+import io.coxswain.server.statemachine.txn.TenantDemand;
+import io.coxswain.server.storage.mvcc.TenantSpace;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Rejects a write of a full tenant before it is proposed, so that it costs the other tenants no space in the log. It raises no alarm.
+///
+/// The limits are checked again when an entry is applied. A transaction that fits in one of its branches is left to that check.
+final class TenantQuota {
+  /// Large tenants with limits cannot use the last fifth of the key index. A full index raises NOSPACE for everybody, and long keys can
+  /// fill it well within a limit on bytes.
+  private static final int INDEX_RESERVE_DIVISOR = 5;
+
+  private static final CompletableFuture<Void> ADMITTED = CompletableFuture.completedFuture(null);
+
+  private final MemberFacts facts;
+  private final Reads reads;
+  private final Ledger memory;
+  private final Access access;
+  private final CallerLoop loops;
+
+  TenantQuota(ApiBackend backend, Access access, CallerLoop loops) {
+    this.facts = backend.facts();
+    this.reads = backend.reads();
+    this.memory = backend.memory();
+    this.access = access;
+    this.loops = loops;
+  }
+
+  /// Completes on the caller's loop if an authorized write may be proposed, and otherwise fails with NOSPACE.
+  CompletableFuture<Void> check(CallerIdentity caller, MessageLite request) {
+    if (facts.tenants().isEmpty()) {
+      return ADMITTED;
+    }
+    List<TenantExcess> excesses = excesses(caller, request);
+    if (!TenantExcess.anyEnforced(excesses)) {
+      countAndEnforce(excesses);
+      return ADMITTED;
+    }
+    // This member may not have applied a deletion or a higher limit that the client has seen.
+    return reads
+        .linearizable()
+        .thenRunAsync(() -> countAndEnforce(excesses(caller, request)), loops.current());
+  }
+
+  /// Counts the excesses, and rejects the write if one is enforced. For a write that will be
+  /// proposed, only key memory is counted here: the applier counts the other resources.
+  private void countAndEnforce(List<TenantExcess> excesses) {
+    boolean rejected = TenantExcess.anyEnforced(excesses);
+    for (TenantExcess excess : excesses) {
+      if (rejected || excess.resource() == TenantResource.KEY_MEMORY) {
+        facts.tenantMeters().countExceeded(excess);
+      }
+    }
+    RequestFailed.rejectIf(rejected, WireError.NO_SPACE);
+  }
+
+  private List<TenantExcess> excesses(CallerIdentity caller, MessageLite request) {
+    TenantSpace space = facts.tenantSpace();
+    return switch (request) {
+      case PutRequest put -> {
+        TenantDemand demand = new TenantDemand(space, put);
+        yield withKeyMemory(demand.exceededLimits(), space, () -> demand);
+      }
+      case TxnRequest txn ->
+          withKeyMemory(
+              unavoidableExcesses(space, txn),
+              space,
+              () -> new TenantDemand(space, putsOf(txn).toList()));
+      case LeaseGrantRequest _ ->
+          TenantExcess.ofLease(facts.tenants(), access.callerOf(caller).user(), facts::leasesOf);
+      default -> List.of();
+    };
+  }
+
+  private static List<TenantExcess> unavoidableExcesses(TenantSpace space, TxnRequest txn) {
+    boolean mayPass =
+        txn.getCompareCount() > 0
+            && !TenantExcess.anyEnforced(branchExcesses(space, txn.getFailureList()));
+    return mayPass ? List.of() : branchExcesses(space, txn.getSuccessList());
+  }
+
+  /// Skips a branch with a nested transaction, which may delete enough keys to stay within the
+  /// limit.
+  private static List<TenantExcess> branchExcesses(TenantSpace space, List<RequestOp> branch) {
+    return branch.stream().anyMatch(RequestOp::hasRequestTxn)
+        ? List.of()
+        : new TenantDemand(space, branch).exceededLimits();
+  }
+
+  /// Adds the key memory excesses. Members differ in memory, so this check cannot run at apply
+  /// time, when the branch is known. `demand` therefore holds the puts of all branches.
+  private List<TenantExcess> withKeyMemory(
+      List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
+    long size = memory.bytesMax(Share.KEY_INDEX);
+    long free = size - memory.used(Share.KEY_INDEX);
+    if (free > size / INDEX_RESERVE_DIVISOR) {
+      return excesses;
+    }
+    Stream<TenantExcess> large =
+        demand
+            .get()
+            .tenantsWithNewKeys()
+            .filter(tenant -> space.usageOf(tenant).keyMemory() > free)
+            .map(tenant -> new TenantExcess(tenant, TenantResource.KEY_MEMORY));
+    return Stream.concat(excesses.stream(), large).toList();
+  }
+
+  private static Stream<RequestOp> putsOf(TxnRequest txn) {
+    return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+        .flatMap(one -> one.hasRequestTxn() ? putsOf(one.getRequestTxn()) : Stream.of(one))
+        .filter(RequestOp::hasRequestPut);
+  }
+}

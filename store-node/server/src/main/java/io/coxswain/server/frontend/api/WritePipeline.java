@@ -1,0 +1,161 @@
+package io.coxswain.server.frontend.api;
+
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.frontend.api.access.Access;
+import io.coxswain.server.frontend.api.access.CallerIdentity;
+import io.coxswain.server.frontend.api.response.ChunkedCall;
+import io.coxswain.server.frontend.api.response.ChunkedResponses;
+import io.coxswain.server.frontend.api.response.ResponsePermit;
+import io.coxswain.server.frontend.api.response.TxnAnswers;
+import io.coxswain.server.statemachine.auth.AccessRules;
+import io.coxswain.server.statemachine.contract.Caller;
+import io.coxswain.server.statemachine.contract.Proposals.Applied;
+import io.coxswain.server.statemachine.contract.RequestKind;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Takes a write that may use storage or return keys through its steps: validate, authorize, check the tenants' limits and the quota, reserve memory for the response, wait for its turn, propose.
+///
+/// The steps run on the caller's event loop. A step that need not wait returns a completed future, so the usual write passes them in one plain loop.
+final class WritePipeline {
+  private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
+
+  private final List<Function<Write, CompletableFuture<Void>>> steps =
+      List.of(this::validate, this::authorize, this::checkTenants, this::checkQuota, this::reserve);
+
+  private final Access access;
+  private final Quota quota;
+  private final TenantQuota tenants;
+  private final TxnAnswers responses;
+  private final Writes writes;
+  private final ScheduledWrites scheduled;
+
+  WritePipeline(
+      Access access,
+      Quota quota,
+      TenantQuota tenants,
+      TxnAnswers responses,
+      Writes writes,
+      ScheduledWrites scheduled) {
+    this.access = access;
+    this.quota = quota;
+    this.tenants = tenants;
+    this.responses = responses;
+    this.writes = writes;
+    this.scheduled = scheduled;
+  }
+
+  /// Submits the request of the current call.
+  ///
+  /// @param validation throws if the request is invalid
+  /// @param storedBytes what the write counts against the quota
+  /// @param responseBytes estimates the size of the response, given the nanoseconds that authorization takes; called only for a valid and authorized request
+  CompletableFuture<Applied> submit(
+      RequestKind kind,
+      MessageLite request,
+      Runnable validation,
+      long storedBytes,
+      LongUnaryOperator responseBytes) {
+    Write write = new Write(kind, request, validation, storedBytes, responseBytes);
+    return RequestFailed.attempt(() -> runFrom(0, write));
+  }
+
+  private CompletableFuture<Applied> runFrom(int first, Write write) {
+    for (int step = first; step < steps.size(); step++) {
+      CompletableFuture<Void> passed = steps.get(step).apply(write);
+      if (passed.state() != Future.State.SUCCESS) {
+        int next = step + 1;
+        return passed.thenCompose(_ -> runFrom(next, write));
+      }
+    }
+    return propose(write);
+  }
+
+  private CompletableFuture<Void> validate(Write write) {
+    try {
+      write.validation.run();
+      return PASSED;
+    } catch (RequestFailed invalid) {
+      // etcd reports a full store before an invalid request. With authentication enabled, only an
+      // authorized caller may raise the alarm, so the invalid request comes first.
+      if (access.isAuthDisabled() && quota.isExceededBy(write.storedBytes)) {
+        return quota.reject();
+      }
+      throw invalid;
+    }
+  }
+
+  private CompletableFuture<Void> authorize(Write write) {
+    return access.isAuthDisabled()
+        ? PASSED
+        : access.ifAllowed(write.caller, write::authorize, () -> PASSED);
+  }
+
+  private CompletableFuture<Void> checkTenants(Write write) {
+    return tenants.check(write.caller, write.request);
+  }
+
+  private CompletableFuture<Void> checkQuota(Write write) {
+    return quota.check(write.storedBytes);
+  }
+
+  private CompletableFuture<Void> reserve(Write write) {
+    long bytes = write.responseBytes.applyAsLong(write.authorizationNanos);
+    return TxnAnswers.needsPermit(bytes)
+        ? responses.reserve(bytes, write.call).thenAccept(permit -> write.permit = permit)
+        : PASSED;
+  }
+
+  private CompletableFuture<Applied> propose(Write write) {
+    CompletableFuture<Applied> applied =
+        scheduled.schedule(
+            write.request,
+            write.call,
+            () ->
+                writes.proposeAuthorized(
+                    write.caller, write.kind, write.request, write.call.claim()));
+    ResponsePermit permit = write.permit;
+    // From here on the client must read its response, or it loses the permit.
+    return permit == null ? applied : applied.whenComplete((_, _) -> permit.recordProgress(0));
+  }
+
+  /// A write on its way through the steps. It is created in the handler, where the caller and the call are current.
+  private static final class Write {
+    private final CallerIdentity caller = CallerIdentity.current();
+    private final ChunkedCall<?, ?> call = ChunkedResponses.current();
+    private final RequestKind kind;
+    private final MessageLite request;
+    private final Runnable validation;
+    private final long storedBytes;
+    private final LongUnaryOperator responseBytes;
+    private @Nullable ResponsePermit permit;
+    private long authorizationNanos;
+
+    Write(
+        RequestKind kind,
+        MessageLite request,
+        Runnable validation,
+        long storedBytes,
+        LongUnaryOperator responseBytes) {
+      this.kind = kind;
+      this.request = request;
+      this.validation = validation;
+      this.storedBytes = storedBytes;
+      this.responseBytes = responseBytes;
+    }
+
+    void authorize(AccessRules rules, Caller known) {
+      if (request instanceof TxnRequest txn) {
+        authorizationNanos = rules.authorizeTxn(known, txn);
+      } else {
+        rules.authorize(known, request);
+      }
+    }
+  }
+}

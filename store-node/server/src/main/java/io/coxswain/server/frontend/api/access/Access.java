@@ -1,0 +1,170 @@
+package io.coxswain.server.frontend.api.access;
+
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.frontend.api.backend.ApiBackend;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.statemachine.auth.AccessRules;
+import io.coxswain.server.statemachine.auth.AuthReads;
+import io.coxswain.server.statemachine.auth.Authentication;
+import io.coxswain.server.statemachine.contract.Caller;
+import io.coxswain.server.statemachine.contract.Causes;
+import io.coxswain.server.statemachine.contract.Proposals.Applied;
+import io.coxswain.server.statemachine.contract.Reads;
+import io.coxswain.server.statemachine.lease.LeaseReads;
+import io.coxswain.server.storage.mvcc.ReadCost;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Authenticates callers and authorizes their requests against the users and roles that this member
+/// has applied. That state may be stale, so [#ifAllowed] denies a request only after a ReadIndex
+/// round.
+public final class Access {
+  /// Maximum retries of a write that was rejected because users or roles changed while it was in
+  /// flight.
+  private static final int RETRIES_MAX = 10;
+
+  private final Supplier<AuthReads> auth;
+  private final Authentication authentication;
+  private final LeaseReads leases;
+  private final Reads reads;
+  private final CallerLoop loops;
+
+  public Access(ApiBackend backend, CallerLoop loops) {
+    this.loops = loops;
+    this.auth = backend.auth();
+    this.authentication = backend.authentication();
+    this.leases = backend.leases();
+    this.reads = backend.reads();
+  }
+
+  public boolean isAuthDisabled() {
+    return !auth.get().isEnabled();
+  }
+
+  /// Resolves credentials to a user, against the current auth state.
+  ///
+  /// @throws RequestFailed if the token is invalid or has expired
+  public Caller callerOf(CallerIdentity identity) {
+    AuthReads now = auth.get();
+    if (!now.isEnabled()) {
+      return Caller.ANONYMOUS;
+    }
+    if (identity.token() != null) {
+      return authentication.tokens().callerOf(identity.token(), now);
+    }
+    return identity.commonName() == null
+        ? Caller.ANONYMOUS
+        : new Caller(identity.commonName(), now.revision());
+  }
+
+  /// The user, or empty if authentication is disabled or the credentials are missing or invalid.
+  public Optional<String> userOf(CallerIdentity identity) {
+    try {
+      return Optional.of(callerOf(identity)).filter(Caller::isAuthenticated).map(Caller::user);
+    } catch (RequestFailed invalidToken) {
+      return Optional.empty();
+    }
+  }
+
+  /// @throws RequestFailed if the caller is not authorized for the request
+  public void require(CallerIdentity identity, MessageLite request) {
+    authorize(identity, (rules, caller) -> rules.authorize(caller, request));
+  }
+
+  /// @throws RequestFailed if the caller fails the check
+  void authorize(CallerIdentity identity, Judgement check) {
+    if (!isAuthDisabled()) {
+      check.authorize(
+          new AccessRules(auth.get(), leases::sortedKeys, ReadCost.TXN_NANOS), callerOf(identity));
+    }
+  }
+
+  /// An authorization check, which throws [RequestFailed] to deny access.
+  @FunctionalInterface
+  public interface Judgement {
+    void authorize(AccessRules rules, Caller caller);
+  }
+
+  /// Runs `next` if the caller is authorized for the request.
+  public <T> CompletableFuture<T> ifAllowed(
+      CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> next) {
+    return ifAllowed(identity, (rules, caller) -> rules.authorize(caller, request), next);
+  }
+
+  /// Runs `next` if the check passes. A failed check is repeated once after a ReadIndex round.
+  public <T> CompletableFuture<T> ifAllowed(
+      CallerIdentity identity, Judgement check, Supplier<CompletableFuture<T>> next) {
+    try {
+      authorize(identity, check);
+    } catch (RequestFailed perhapsOutdated) {
+      return RequestFailed.attempt(reads::linearizable)
+          .thenComposeAsync(
+              _ -> {
+                authorize(identity, check);
+                return next.get();
+              },
+              loops.current());
+    }
+    return next.get();
+  }
+
+  /// Authorizes the caller before and after the read, so that the response holds no data written
+  /// after a permission was revoked.
+  public <T> CompletableFuture<T> readAuthorized(
+      CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> read) {
+    if (isAuthDisabled()) {
+      return read.get();
+    }
+    return RequestFailed.attempt(() -> {
+      require(identity, request);
+      return read.get()
+          .thenApply(response -> {
+            require(identity, request);
+            return response;
+          });
+    });
+  }
+
+  /// Proposes as the caller. Retries if the proposal was rejected only because users or roles
+  /// changed after the caller was authenticated.
+  public CompletableFuture<Applied> proposeAs(
+      CallerIdentity identity, Function<Caller, CompletableFuture<Applied>> proposal) {
+    return proposeAs(identity, proposal, RETRIES_MAX);
+  }
+
+  private CompletableFuture<Applied> proposeAs(
+      CallerIdentity identity,
+      Function<Caller, CompletableFuture<Applied>> proposal,
+      int retriesLeft) {
+    Caller caller = callerOf(identity);
+    CompletableFuture<Applied> applied = proposal.apply(caller);
+    if (identity.equals(CallerIdentity.NONE)) {
+      return applied;
+    }
+    return applied.exceptionallyCompose(failure -> {
+      boolean retry =
+          retriesLeft > 0 && isStaleAuthFailure(failure) && !callerOf(identity).equals(caller);
+      return retry
+          ? proposeAs(identity, proposal, retriesLeft - 1)
+          : CompletableFuture.failedFuture(failure);
+    });
+  }
+
+  /// Whether the request was rejected because of stale caller information. Such a request has had
+  /// no effect.
+  private static boolean isStaleAuthFailure(Throwable failure) {
+    return Causes.unwrap(failure) instanceof RequestFailed refused
+        && (refused.error() == WireError.AUTH_OLD_REVISION
+            || refused.error() == WireError.USER_EMPTY);
+  }
+
+  /// Expires tokens and responds to rejected logins. To be called several times a second.
+  public void tick() {
+    authentication.tokens().tick(auth.get());
+    authentication.passwords().tick();
+  }
+}

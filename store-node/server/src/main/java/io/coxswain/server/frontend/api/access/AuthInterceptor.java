@@ -1,0 +1,66 @@
+package io.coxswain.server.frontend.api.access;
+
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.frontend.api.backend.ApiBackend;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.statemachine.auth.AccessRules;
+import io.coxswain.server.statemachine.contract.Caller;
+import io.coxswain.server.statemachine.contract.Reads;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+
+/// Authenticates each call and rejects callers who may not use its method. This member may not have
+/// applied a new token yet, so a rejected caller is checked again after a ReadIndex round.
+public final class AuthInterceptor implements ServerInterceptor {
+  private final Access access;
+  private final Reads reads;
+  private final CallerLoop loops;
+  private final boolean byCertificate;
+
+  public AuthInterceptor(Access access, ApiBackend backend, CallerLoop loops) {
+    this.access = access;
+    this.reads = backend.reads();
+    this.loops = loops;
+    this.byCertificate = backend.authentication().byCertificate();
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    MethodAccess required = MethodAccess.of(call.getMethodDescriptor());
+    if (required == MethodAccess.ANYBODY) {
+      return next.startCall(call, headers);
+    }
+    CallerIdentity identity = CallerIdentity.of(headers, call.getAttributes(), byCertificate);
+    try {
+      admit(identity, required);
+    } catch (RequestFailed perhapsOutdated) {
+      return HeldCall.until(
+          RequestFailed.attempt(reads::linearizable),
+          loops,
+          call,
+          () -> {
+            if (required
+                != MethodAccess.BY_REQUEST) { // Those methods report auth errors themselves.
+              admit(identity, required);
+            }
+            return identity.start(call, headers, next);
+          });
+    }
+    return identity.start(call, headers, next);
+  }
+
+  private void admit(CallerIdentity identity, MethodAccess required) {
+    access.authorize(identity, (rules, caller) -> require(required, rules, caller));
+  }
+
+  private static void require(MethodAccess required, AccessRules rules, Caller caller) {
+    switch (required) {
+      case ANYBODY, BY_REQUEST -> {}
+      case SOMEBODY -> rules.requireAuthenticated(caller);
+      case ROOT -> rules.requireRoot(caller);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.coxswain.server.frontend.api.access;
+
+import io.coxswain.server.base.tls.CommonName;
+import io.grpc.Attributes;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/// The credentials that a client presents. [Access] resolves them to a user at every check, because
+/// a stream may outlive its token.
+///
+/// @param token the login token, which takes precedence over the certificate
+/// @param commonName the common name of the client certificate, or null if no certificate is used
+///     for authentication
+public record CallerIdentity(@Nullable String token, @Nullable String commonName) {
+  static final CallerIdentity NONE = new CallerIdentity(null, null);
+
+  private static final Context.Key<CallerIdentity> CURRENT = Context.keyWithDefault("caller", NONE);
+
+  /// The identity for the in-process call that this thread is starting.
+  private static final ThreadLocal<@Nullable CallerIdentity> PROPAGATED = new ThreadLocal<>();
+
+  private static final Metadata.Key<String> TOKEN =
+      Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+  private static final String BEARER = "Bearer ";
+
+  /// The key under which the TLS session caches the common name, so that it is parsed only once.
+  private static final String COMMON_NAME_KEY = "coxswain.common-name";
+
+  /// Returns the identity of the call that this thread is serving.
+  public static CallerIdentity current() {
+    return CURRENT.get();
+  }
+
+  /// Returns a channel that calls the member's own services with this identity. `services` must
+  /// start its calls on the calling thread.
+  public Channel attachTo(Channel services) {
+    return ClientInterceptors.intercept(
+        services,
+        new ClientInterceptor() {
+          @Override
+          public <Q, R> ClientCall<Q, R> interceptCall(
+              MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+              @Override
+              public void start(Listener<R> listener, Metadata headers) {
+                PROPAGATED.set(CallerIdentity.this);
+                try {
+                  super.start(listener, headers);
+                } finally {
+                  PROPAGATED.remove();
+                }
+              }
+            };
+          }
+        });
+  }
+
+  /// Starts a call under this identity.
+  <Q, R> ServerCall.Listener<Q> start(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    return equals(NONE)
+        ? next.startCall(call, headers)
+        : Contexts.interceptCall(Context.current().withValue(CURRENT, this), call, headers, next);
+  }
+
+  /// @param byCertificate whether client certificates authenticate users
+  static CallerIdentity of(Metadata headers, Attributes connection, boolean byCertificate) {
+    CallerIdentity propagated = PROPAGATED.get();
+    if (propagated != null) {
+      return propagated;
+    }
+    return of(headers, byCertificate ? connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) : null);
+  }
+
+  /// @param session the TLS session, or null unless client certificates authenticate users
+  public static CallerIdentity of(Metadata headers, @Nullable SSLSession session) {
+    String token = first(headers, TOKEN);
+    if (token == null) {
+      token = first(headers, AUTHORIZATION);
+    }
+    return ofCredentials(token, session);
+  }
+
+  /// @param token the value of the header that carries the token
+  /// @param session the TLS session, or null unless client certificates authenticate users
+  public static CallerIdentity ofCredentials(@Nullable String token, @Nullable SSLSession session) {
+    if (token != null) {
+      return new CallerIdentity(
+          token.startsWith(BEARER) ? token.substring(BEARER.length()) : token, null);
+    }
+
+    return session == null ? NONE : new CallerIdentity(null, commonNameOf(session));
+  }
+
+  private static @Nullable String first(Metadata headers, Metadata.Key<String> key) {
+    if (!headers.containsKey(key)) {
+      return null;
+    }
+    Iterable<String> all = headers.getAll(key);
+    return all == null ? null : all.iterator().next();
+  }
+
+  /// Returns null without a client certificate. As in etcd, a certificate without a common name
+  /// still counts as credentials, with an empty name.
+  private static @Nullable String commonNameOf(SSLSession session) {
+    if (session.getValue(COMMON_NAME_KEY) instanceof String known) {
+      return known;
+    }
+    try {
+      Optional<String> name = CommonName.of((X509Certificate) session.getPeerCertificates()[0]);
+      session.putValue(COMMON_NAME_KEY, name.orElse(""));
+      return name.orElse("");
+    } catch (SSLPeerUnverifiedException none) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.coxswain.server.frontend.api.access;
+
+import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.statemachine.contract.MemberFacts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+
+/// Delays calls until this member has applied the entries that were committed when it started. A
+/// member that is still replaying its log would return stale data, and clients could not tell.
+public final class CatchUpInterceptor implements ServerInterceptor {
+  private static final String STATUS = MaintenanceGrpc.getStatusMethod().getFullMethodName();
+  private static final Status JOINING =
+      Status.UNAVAILABLE.withDescription(
+          "this member has not received the cluster's data yet; use another endpoint");
+
+  private final MemberFacts facts;
+  private final CallerLoop loops;
+
+  public CatchUpInterceptor(MemberFacts facts, CallerLoop loops) {
+    this.facts = facts;
+    this.loops = loops;
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    if (facts.caughtUp().isDone()) {
+      return start(call, headers, next);
+    }
+    return HeldCall.until(facts.caughtUp(), loops, call, () -> start(call, headers, next));
+  }
+
+  /// The wait also ends with a timeout. A new member may then lack the cluster's keys, and not know that authentication is enabled.
+  private <Q, R> ServerCall.Listener<Q> start(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    if (facts.hasJoined() || call.getMethodDescriptor().getFullMethodName().equals(STATUS)) {
+      return next.startCall(call, headers);
+    }
+    call.close(JOINING, new Metadata());
+    return new ServerCall.Listener<>() {};
+  }
+}

@@ -1,0 +1,89 @@
+package io.coxswain.server.frontend.api.access;
+
+import io.coxswain.api.error.ClosedOnce;
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.statemachine.contract.MemberFacts;
+import io.grpc.Context;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/// Tracks the streams whose clients want them closed when the leader is lost. Without that, a watch
+/// client cannot tell an idle cluster from a partitioned member.
+public final class LeaderRequired {
+  /// Returns true while a stream is exempt from [#endAll], because its client may yet be redirected.
+  public static final Context.Key<BooleanSupplier> EXEMPT =
+      Context.keyWithDefault("exempt from no leader", () -> false);
+
+  private final Set<Guarded<?, ?>> open = ConcurrentHashMap.newKeySet();
+  private final MemberFacts facts;
+  private volatile boolean hadLeader;
+
+  public LeaderRequired(MemberFacts facts) {
+    this.facts = facts;
+  }
+
+  /// Whether a leader is known now. To be called regularly, so that the first one is noticed.
+  public boolean hasLeader() {
+    boolean has = facts.leaderId() != 0;
+    if (has && !hadLeader) {
+      hadLeader = true;
+    }
+    return has;
+  }
+
+  /// Returns the status for a call that requires a leader. etcd opens its client port only after it
+  /// has had a leader, and clients retry until then. A starting member therefore avoids the "no
+  /// leader" error, which would end their watches.
+  Status noLeaderStatus() {
+    return hadLeader
+        ? WireError.NO_LEADER.status()
+        : Status.UNAVAILABLE.withDescription("the member is starting and has no leader yet");
+  }
+
+  <Q, R> ServerCall.Listener<Q> start(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    Guarded<Q, R> guarded = new Guarded<>(call);
+    open.add(guarded);
+    return new SimpleForwardingServerCallListener<>(next.startCall(guarded, headers)) {
+      @Override
+      public void onCancel() {
+        open.remove(guarded);
+        super.onCancel();
+      }
+
+      @Override
+      public void onComplete() {
+        open.remove(guarded);
+        super.onComplete();
+      }
+    };
+  }
+
+  /// Closes all streams that are not exempt. Thread-safe.
+  public void endAll() {
+    Status refusal = noLeaderStatus();
+    open.stream()
+        .filter(call -> !call.exempt.getAsBoolean())
+        .forEach(call -> call.close(refusal, new Metadata()));
+  }
+
+  /// A call that either its handler or [#endAll] may close. The handler sees an ordinary close.
+  private static final class Guarded<Q, R> extends ClosedOnce<Q, R> {
+    private final BooleanSupplier exempt = EXEMPT.get();
+
+    Guarded(ServerCall<Q, R> call) {
+      super(call);
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return isClosed() || super.isCancelled();
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.coxswain.server.frontend.api.access;
+
+import io.coxswain.api.admin.AdminGrpc;
+import io.coxswain.api.election.ElectionGrpc;
+import io.coxswain.api.etcd.AuthGrpc;
+import io.coxswain.api.etcd.ClusterGrpc;
+import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.api.etcd.LeaseGrpc;
+import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.etcd.WatchGrpc;
+import io.coxswain.api.lock.LockGrpc;
+import io.grpc.MethodDescriptor;
+import io.grpc.health.v1.HealthGrpc;
+import java.util.Map;
+
+/// The access level that a gRPC method requires, regardless of the request.
+///
+/// Source: etcd `server/etcdserver/api/v3rpc/{maintenance,member}.go`.
+public enum MethodAccess {
+  /// Any caller, even one with an invalid token.
+  ANYBODY,
+  /// Any authenticated user.
+  SOMEBODY,
+  /// Each request is authorized separately by [io.coxswain.server.statemachine.auth.AccessRules].
+  BY_REQUEST,
+  /// Users with the `root` role. This is the default for methods that are not listed here.
+  ROOT;
+
+  private static final Map<String, MethodAccess> BY_SERVICE =
+      Map.of(
+          KVGrpc.SERVICE_NAME, BY_REQUEST,
+          WatchGrpc.SERVICE_NAME, BY_REQUEST,
+          LeaseGrpc.SERVICE_NAME, BY_REQUEST,
+          AuthGrpc.SERVICE_NAME, BY_REQUEST,
+          LockGrpc.SERVICE_NAME, BY_REQUEST,
+          ElectionGrpc.SERVICE_NAME, BY_REQUEST,
+          HealthGrpc.SERVICE_NAME, ANYBODY);
+
+  private static final Map<String, MethodAccess> BY_METHOD =
+      Map.of(
+          AuthGrpc.getAuthenticateMethod().getFullMethodName(), ANYBODY,
+          ClusterGrpc.getMemberListMethod().getFullMethodName(), SOMEBODY,
+          MaintenanceGrpc.getStatusMethod().getFullMethodName(), SOMEBODY,
+          MaintenanceGrpc.getAlarmMethod().getFullMethodName(), BY_REQUEST,
+          AdminGrpc.getDescribeMethod().getFullMethodName(), SOMEBODY,
+          AdminGrpc.getDescribeTimingHistoryMethod().getFullMethodName(), SOMEBODY,
+          AdminGrpc.getWatchLeaderMethod().getFullMethodName(), SOMEBODY);
+
+  public static MethodAccess of(MethodDescriptor<?, ?> method) {
+    MethodAccess own = BY_METHOD.get(method.getFullMethodName());
+    return own != null ? own : BY_SERVICE.getOrDefault(method.getServiceName(), ROOT);
+  }
+}

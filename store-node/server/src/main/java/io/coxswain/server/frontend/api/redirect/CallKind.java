@@ -1,0 +1,89 @@
+package io.coxswain.server.frontend.api.redirect;
+
+import io.coxswain.api.election.ElectionGrpc;
+import io.coxswain.api.etcd.AuthGrpc;
+import io.coxswain.api.etcd.LeaseTimeToLiveRequest;
+import io.coxswain.api.etcd.MemberListRequest;
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.lock.LockGrpc;
+import io.coxswain.server.statemachine.txn.ReadOnlyTxn;
+import io.grpc.MethodDescriptor;
+import org.jspecify.annotations.Nullable;
+
+/// Calls, by what they need from the cluster and by when they can be rejected safely.
+enum CallKind {
+  /// Status and repair calls, which are meant for this member.
+  EXEMPT,
+  /// Needs the cluster only to verify an unknown token, or while the member starts.
+  LOCAL_READ,
+  READ,
+  LOGIN,
+  /// Can be rejected until Raft takes its [io.coxswain.server.statemachine.contract.WriteClaim].
+  WRITE,
+  /// Can be rejected only before its handler starts.
+  UNCLAIMED_WRITE,
+  /// Lock, Campaign and Observe, which wait for other clients.
+  WAITING,
+  TIME_TO_LIVE,
+  KEEP_ALIVE,
+  WATCH;
+
+  static CallKind of(MethodDescriptor<?, ?> method) {
+    return switch (method.getFullMethodName()) {
+      case "etcdserverpb.KV/Put",
+          "etcdserverpb.KV/DeleteRange",
+          "etcdserverpb.KV/Txn",
+          "etcdserverpb.KV/Compact",
+          "etcdserverpb.Lease/LeaseGrant",
+          "etcdserverpb.Lease/LeaseRevoke" ->
+          WRITE;
+      case "etcdserverpb.KV/Range",
+          "etcdserverpb.KV/RangeStream",
+          "etcdserverpb.Cluster/MemberList",
+          "etcdserverpb.Auth/AuthStatus",
+          "etcdserverpb.Auth/UserGet",
+          "etcdserverpb.Auth/UserList",
+          "etcdserverpb.Auth/RoleGet",
+          "etcdserverpb.Auth/RoleList",
+          "v3electionpb.Election/Leader" ->
+          READ;
+      case "etcdserverpb.Auth/Authenticate" -> LOGIN;
+      case "etcdserverpb.Lease/LeaseLeases" -> LOCAL_READ;
+      case "etcdserverpb.Lease/LeaseTimeToLive" -> TIME_TO_LIVE;
+      case "etcdserverpb.Lease/LeaseKeepAlive" -> KEEP_ALIVE;
+      case "etcdserverpb.Watch/Watch" -> WATCH;
+      case "v3lockpb.Lock/Lock",
+          "v3electionpb.Election/Campaign",
+          "v3electionpb.Election/Observe" ->
+          WAITING;
+      default ->
+          switch (String.valueOf(method.getServiceName())) {
+            case AuthGrpc.SERVICE_NAME, LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME ->
+                UNCLAIMED_WRITE;
+            default -> EXEMPT;
+          };
+    };
+  }
+
+  /// The kind of a call with this request, which is null if it has not arrived.
+  CallKind with(@Nullable Object request) {
+    return switch (request) {
+      case RangeRequest range when range.getSerializable() -> LOCAL_READ;
+      case TxnRequest txn when ReadOnlyTxn.isReadOnly(txn) ->
+          ReadOnlyTxn.isSerializable(txn) ? LOCAL_READ : READ;
+      case MemberListRequest list when !list.getLinearizable() -> LOCAL_READ;
+      case LeaseTimeToLiveRequest lease when lease.getKeys() -> READ;
+      case null, default -> this;
+    };
+  }
+
+  boolean isStream() {
+    return this == WATCH || this == KEEP_ALIVE;
+  }
+
+  /// Whether the leader responds to the call, so that it needs neither this member's log nor its disk.
+  boolean isForwarded() {
+    return this == KEEP_ALIVE || this == TIME_TO_LIVE;
+  }
+}

@@ -1,0 +1,50 @@
+package io.coxswain.server.frontend.api.redirect;
+
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
+import java.time.Duration;
+
+/// Decides when a sick member closes its client connections. Thread-safe.
+///
+/// A member cannot see the endpoints of its Service. So it waits until it has probably left them, and repeats at growing intervals for
+/// clients that reconnected too early.
+final class DrainSchedule {
+  /// Two readiness probes 2 s apart, and a second for kube-proxy.
+  private static final long FIRST_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private static final long INTERVAL_NANOS_MIN = Duration.ofSeconds(2).toNanos();
+  private static final long INTERVAL_NANOS_MAX = Duration.ofMinutes(1).toNanos();
+  private static final long CONFIRMATION_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private boolean sick;
+  private long nextNanos;
+  private long intervalNanos;
+  private long confirmedUntilNanos;
+
+  /// The operator knows of a working leader.
+  synchronized void confirmLeader(Health health, long nowNanos) {
+    follow(health, nowNanos);
+    confirmedUntilNanos = nowNanos + CONFIRMATION_NANOS;
+  }
+
+  /// Returns whether to close the connections now. Call it several times a second.
+  synchronized boolean poll(Health health, long nowNanos) {
+    follow(health, nowNanos);
+    boolean leaderWorks = health.getLeaderWorks() || confirmedUntilNanos - nowNanos > 0;
+    if (!sick || !leaderWorks || nextNanos - nowNanos > 0) {
+      return false;
+    }
+    nextNanos = nowNanos + intervalNanos;
+    intervalNanos = Math.min(2 * intervalNanos, INTERVAL_NANOS_MAX);
+    return true;
+  }
+
+  private void follow(Health health, long nowNanos) {
+    if (!sick) {
+      nextNanos = nowNanos + FIRST_NANOS;
+      intervalNanos = INTERVAL_NANOS_MIN;
+      confirmedUntilNanos = nowNanos;
+    }
+    sick = health.getSickness() != Sickness.NONE;
+  }
+}

@@ -1,0 +1,47 @@
+package io.coxswain.server.frontend.api.redirect;
+
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.server.statemachine.contract.MemberFacts;
+import java.time.Duration;
+
+/// The time in which a sick member is expected to recover: it has just started, the other members
+/// are coming back, or it has just found a leader. Thread-safe.
+final class RecoveryWindow {
+  /// Covers the connections to the other members and an election.
+  private static final Duration AFTER_RESTART = Duration.ofSeconds(10);
+
+  /// Covers a short catch-up and the next health check.
+  private static final Duration AFTER_NEW_LEADER = Duration.ofSeconds(2);
+
+  private final MemberFacts facts;
+  private long endNanos;
+  private boolean cutOff;
+
+  RecoveryWindow(MemberFacts facts, long nowNanos) {
+    this.facts = facts;
+    this.endNanos = nowNanos + AFTER_RESTART.toNanos();
+    observe(nowNanos);
+  }
+
+  /// Call it several times a second.
+  synchronized void observe(long nowNanos) {
+    Health health = facts.health();
+    Sickness sickness = health.getSickness();
+    boolean hasLeader = facts.leaderId() != 0;
+    if (health.getQuorumRefuses()) {
+      endNanos = nowNanos + AFTER_RESTART.toNanos();
+    } else if (sickness == Sickness.NONE && health.getLeaderWorks()) {
+      endNanos = nowNanos;
+    } else if (cutOff && hasLeader) {
+      endNanos = nowNanos + Math.max(endNanos - nowNanos, AFTER_NEW_LEADER.toNanos());
+    }
+    cutOff =
+        !hasLeader && (sickness == Sickness.ISOLATED || sickness == Sickness.LEADER_UNREACHABLE);
+  }
+
+  synchronized boolean isOpen(long nowNanos) {
+    observe(nowNanos);
+    return endNanos - nowNanos > 0;
+  }
+}

@@ -1,0 +1,272 @@
+package io.coxswain.server.frontend.api.redirect;
+
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.frontend.api.access.CallGate;
+import io.coxswain.server.frontend.api.access.LeaderRequired;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict;
+import io.coxswain.server.frontend.api.response.ChunkSink;
+import io.coxswain.server.frontend.api.response.ChunkedCall;
+import io.coxswain.server.statemachine.contract.MemberFacts;
+import io.coxswain.server.statemachine.contract.WriteClaim;
+import io.coxswain.server.statemachine.watch.WatchStream;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out the decisions of the [RedirectPolicy] for one call, if that is safe. Confined to the client's event loop unless noted.
+final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
+  static final Context.Key<Consumer<WatchStream>> WATCH_OPENED =
+      Context.keyWithDefault("watch opened", _ -> {});
+
+  /// etcd's Go client repeats even a write after this text, so it must only end a call that had no effect.
+  private static final Status NOT_SENT =
+      Status.UNAVAILABLE.withDescription("there is no connection available");
+
+  private static final Metadata.Key<String> TOKEN =
+      Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+  /// gRPC for Java keeps at most 1 MiB of a request for its retry.
+  private static final int JAVA_RETRY_BYTES_MAX = 1_000_000;
+
+  /// A watch ends without its progress notifications if the client or the watch lane takes longer.
+  private static final Duration FINISH_MAX = Duration.ofSeconds(2);
+
+  /// With a short election timeout, `no leader` would otherwise end a stream before the member is found sick.
+  private static final Duration NO_LEADER_DELAY = Duration.ofSeconds(3);
+
+  /// The parts that all calls of a member share.
+  record Shared(
+      RedirectPolicy policy,
+      MemberFacts facts,
+      CallerLoop loops,
+      Clock clock,
+      Set<RedirectedCall<?, ?>> open,
+      BiConsumer<ClientKind, Sickness> count) {}
+
+  private final Shared shared;
+  private final Attempt.Call call;
+  private final ChunkSink stream;
+  private final Executor loop;
+  private final @Nullable WriteClaim claim;
+  private final boolean logsInToReopen;
+  private final Streak waiting = new Streak();
+
+  /// Confined to the lane that calls [LeaderRequired#endAll].
+  private final Streak leaderless = new Streak();
+
+  private Context context = Context.current();
+  private @Nullable WatchStream watchers;
+  private Sickness cause = Sickness.NONE;
+  private long responsesSeen;
+  private boolean flushing;
+  private boolean finishing;
+  private volatile boolean readmitted;
+
+  RedirectedCall(
+      ServerCall<Q, R> transport,
+      Metadata headers,
+      CallKind kind,
+      ChunkSink stream,
+      Shared shared) {
+    super(transport);
+    this.shared = shared;
+    this.stream = stream;
+    this.loop = shared.loops().current();
+    this.claim = transport instanceof ChunkedCall<Q, R> chunked ? chunked.claim() : null;
+    this.logsInToReopen = kind.isStream() && headers.containsKey(TOKEN);
+    this.call =
+        new Attempt.Call(
+            ClientKind.of(headers, stream),
+            kind,
+            "true".equals(headers.get(CallGate.REQUIRE_LEADER)),
+            stream.origin(),
+            context.getDeadline());
+  }
+
+  ServerCall.Listener<Q> start(Metadata headers, ServerCallHandler<Q, R> next) {
+    boolean defer = shared.policy().isSick() && redirectHelps();
+    if (call.kind().isStream()) {
+      context =
+          context.withValues(
+              WATCH_OPENED,
+              opened -> watchers = opened,
+              LeaderRequired.EXEMPT,
+              this::delaysNoLeader);
+    }
+    ServerCall.Listener<Q> listener =
+        listen(
+            defer,
+            () ->
+                defer || call.kind().isStream()
+                    ? Contexts.interceptCall(context, this, headers, next)
+                    : next.startCall(this, headers));
+    shared.open().add(this);
+    return listener;
+  }
+
+  private boolean redirectHelps() {
+    return shared.policy().helps(call.client(), call.kind(), call.requiresLeader(), now());
+  }
+
+  private boolean delaysNoLeader() {
+    return !readmitted
+        && redirectHelps()
+        && leaderless.observe(now()).compareTo(NO_LEADER_DELAY) < 0;
+  }
+
+  @Override
+  void onFirstRequest() {
+    switch (shared.policy().onArrival(call.attempt(firstRequest(), now()), now())) {
+      case Verdict.Serve(boolean again) -> {
+        readmitted = again;
+        serve();
+      }
+      case Verdict.Reject(Duration delay) ->
+          shared.loops().after(delay).execute(this::rejectOrServe);
+      case Verdict.NoLeader() -> close(WireError.NO_LEADER.status(), new Metadata());
+    }
+  }
+
+  private void rejectOrServe() {
+    if (noteSickness() && fitsRetryBuffer()) {
+      end(true);
+    } else {
+      serve();
+    }
+  }
+
+  /// Ends the call if it waits in vain. Any thread.
+  void checkOnLoop(boolean draining) {
+    loop.execute(() -> check(draining));
+  }
+
+  private void check(boolean draining) {
+    if (isOver() || isDeferred() || finishing || !noteSickness()) {
+      return;
+    }
+    CallKind kind = call.kind().with(firstRequest());
+    if (kind.isForwarded() && (!owesResponse() || responses() != responsesSeen)) {
+      responsesSeen = responses();
+      waiting.reset();
+    }
+    if (!shared.policy().ends(call, kind, readmitted, waiting.observe(now()), draining, now())
+        || !fitsRetryBuffer()) {
+      return;
+    }
+    if (watchers != null && (call.client() == ClientKind.GO || call.client() == ClientKind.JAVA)) {
+      finish(watchers);
+    } else if (!isReading() || withdraw(kind)) {
+      end(true);
+    } else if (kind == CallKind.WAITING && draining && claim != null && claim.tryWithdraw()) {
+      end(false);
+    }
+  }
+
+  /// Returns whether the client can safely repeat a call that its service has started.
+  private boolean withdraw(CallKind kind) {
+    return switch (kind) {
+      case WATCH, KEEP_ALIVE -> true;
+      case READ, LOGIN, TIME_TO_LIVE -> firstRequest() != null && !isResponding();
+      case WRITE -> firstRequest() != null && claim != null && claim.tryWithdraw();
+      case EXEMPT, LOCAL_READ, UNCLAIMED_WRITE, WAITING -> false;
+    };
+  }
+
+  /// jetcd resumes at the revision at which the watcher was created, so it would skip the events of a watcher that is catching up.
+  private void finish(WatchStream open) {
+    boolean onlyIfSynced = call.client() == ClientKind.JAVA;
+    finishing = true;
+    var _ =
+        open.finish(onlyIfSynced)
+            .thenAcceptAsync(
+                closed -> {
+                  finishing = closed;
+                  flushing = closed;
+                  onFlushed();
+                },
+                loop);
+    if (!onlyIfSynced) {
+      shared.loops().after(FINISH_MAX).execute(() -> end(true));
+    }
+  }
+
+  /// Closing a watch stream drops the responses that still wait.
+  @Override
+  void onFlushed() {
+    if (flushing && isReady()) {
+      end(true);
+    }
+  }
+
+  @Override
+  void onEnded() {
+    shared.open().remove(this);
+  }
+
+  /// @param repeatable whether the call has had no effect
+  private void end(boolean repeatable) {
+    Optional<ServerCall<Q, R>> transport = abandon();
+    if (transport.isEmpty()) {
+      return;
+    }
+    boolean refuse = repeatable && !isResponding() && retriesRefusedStream();
+    shared.policy().onRejected(call.attempt(firstRequest(), now()), refuse, now());
+    shared.count().accept(call.client(), cause);
+    if (refuse) {
+      stream.refuseStream();
+      return;
+    }
+    Metadata trailers = new Metadata();
+    trailers.put(Redirects.CAUSE, cause.name());
+    transport
+        .get()
+        .close(
+            repeatable && call.client() == ClientKind.GO
+                ? NOT_SENT
+                : Status.UNAVAILABLE.withDescription(
+                    "this member is sick (%s); retry on another member".formatted(cause)),
+            trailers);
+  }
+
+  /// A Go client with two endpoints would log in at one and reopen its stream at the other, for ever. gRPC's own retry sends no login.
+  private boolean retriesRefusedStream() {
+    return switch (call.client()) {
+      case GO -> logsInToReopen;
+      case JAVA, PATRONI -> true;
+      case OTHER -> false;
+    };
+  }
+
+  private boolean fitsRetryBuffer() {
+    return call.client() != ClientKind.JAVA
+        || !(firstRequest() instanceof MessageLite request)
+        || request.getSerializedSize() <= JAVA_RETRY_BYTES_MAX;
+  }
+
+  /// Returns whether the member is sick, and remembers why.
+  private boolean noteSickness() {
+    Sickness sickness = shared.facts().health().getSickness();
+    if (sickness != Sickness.NONE) {
+      cause = sickness;
+    }
+    return sickness != Sickness.NONE;
+  }
+
+  private long now() {
+    return shared.clock().nanoTime();
+  }
+}

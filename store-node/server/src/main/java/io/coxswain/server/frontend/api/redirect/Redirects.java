@@ -1,0 +1,133 @@
+package io.coxswain.server.frontend.api.redirect;
+
+import io.coxswain.api.admin.DrainClientsRequest;
+import io.coxswain.api.admin.DrainClientsResponse;
+import io.coxswain.api.admin.RedirectGrpc;
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.server.base.metrics.LimitMetric;
+import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.frontend.api.response.ChunkSink;
+import io.coxswain.server.statemachine.contract.MemberFacts;
+import io.coxswain.server.statemachine.watch.WatchStream;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.StreamObserver;
+import java.util.Locale;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tracks the calls of clients, and sends them to other members while this member is sick. Thread-safe.
+///
+/// It must run before every interceptor that can hold a call, and after those that attach the call's stream.
+public final class Redirects implements ServerInterceptor {
+  /// The trailer that names the member's sickness.
+  public static final Metadata.Key<String> CAUSE =
+      Metadata.Key.of("coxswain-sickness", Metadata.ASCII_STRING_MARSHALLER);
+
+  private static final Logger LOG = LoggerFactory.getLogger(Redirects.class);
+
+  private final boolean enabled;
+  private final MemberFacts facts;
+  private final Metrics metrics;
+  private final Metrics.Count drained;
+  private final RedirectedCall.Shared shared;
+  private final DrainSchedule drains = new DrainSchedule();
+  private final AtomicLong redirected = new AtomicLong();
+
+  public Redirects(
+      boolean enabled, MemberFacts facts, CallerLoop loops, Metrics metrics, Clock clock) {
+    this.enabled = enabled;
+    this.facts = facts;
+    this.metrics = metrics;
+    this.drained = metrics.counter(LimitMetric.CLIENT_DRAINS);
+    this.shared =
+        new RedirectedCall.Shared(
+            new RedirectPolicy(facts, clock.nanoTime()),
+            facts,
+            loops,
+            clock,
+            ConcurrentHashMap.newKeySet(),
+            this::count);
+  }
+
+  /// Registers the watchers of the call that is being opened on this thread.
+  public static void onWatchOpened(WatchStream watchers) {
+    RedirectedCall.WATCH_OPENED.get().accept(watchers);
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    // The inner calls of locks and elections have no stream. A rejection of one would reach a
+    // client whose call has already written.
+    ChunkSink stream = ChunkSink.OPENING.get();
+    CallKind kind = CallKind.of(call.getMethodDescriptor());
+    if (!enabled || stream == null || kind == CallKind.EXEMPT) {
+      return next.startCall(call, headers);
+    }
+    return new RedirectedCall<>(call, headers, kind, stream, shared).start(headers, next);
+  }
+
+  /// Ends the calls that wait in vain. Call it several times a second.
+  ///
+  /// @param drainConnections closes all client connections gracefully
+  public void tick(Runnable drainConnections) {
+    shared.policy().tick(shared.clock().nanoTime());
+    Health health = facts.health();
+    boolean draining = enabled && drains.poll(health, shared.clock().nanoTime());
+    if (health.getSickness() == Sickness.NONE) {
+      long calls = redirected.getAndSet(0);
+      if (calls > 0) {
+        shared.policy().onRecovered();
+        LOG.atInfo().addKeyValue("requests", calls).log("stopped redirecting clients");
+      }
+      return;
+    }
+    if (draining) {
+      LOG.atWarn()
+          .addKeyValue("reason", health.getSickness())
+          .log(
+              "closing client connections, because this member is sick and the others have a"
+                  + " leader");
+      drained.increment();
+      drainConnections.run();
+    }
+    shared.open().forEach(call -> call.checkOnLoop(draining));
+  }
+
+  /// `coxswain.admin.v1.Redirect`, without authorization.
+  public ServerServiceDefinition service() {
+    return new RedirectGrpc.RedirectImplBase() {
+      @Override
+      public void drainClients(
+          DrainClientsRequest request, StreamObserver<DrainClientsResponse> client) {
+        drains.confirmLeader(facts.health(), shared.clock().nanoTime());
+        client.onNext(DrainClientsResponse.getDefaultInstance());
+        client.onCompleted();
+      }
+    }.bindService();
+  }
+
+  private void count(ClientKind client, Sickness cause) {
+    metrics
+        .counter(
+            LimitMetric.CLIENT_REDIRECTS,
+            client.name().toLowerCase(Locale.ROOT),
+            cause.name().toLowerCase(Locale.ROOT))
+        .increment();
+    if (redirected.getAndIncrement() == 0) {
+      LOG.atWarn()
+          .addKeyValue("reason", cause)
+          .addKeyValue("remedy", "run coxswain diagnose; see docs/sick-members.md")
+          .log("redirecting clients to other members, because this member is sick");
+    }
+  }
+}

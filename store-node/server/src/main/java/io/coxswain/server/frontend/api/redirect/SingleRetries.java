@@ -1,0 +1,48 @@
+package io.coxswain.server.frontend.api.redirect;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Recognizes the retry of a client that retries once after a rejection. Rejecting that retry would fail the request. Thread-safe.
+final class SingleRetries {
+  private static final Duration JAVA_RETRY = Duration.ofMillis(250);
+  private static final Duration PATRONI_RETRY = Duration.ofSeconds(2);
+  private static final int CONNECTIONS_MAX = 4096;
+
+  private final Retries expected = new Retries();
+
+  /// For each connection, one rejected attempt that has not come back. Once it is overdue, the client evidently has other endpoints.
+  private final Map<String, Sample> samples = new HashMap<>();
+
+  private record Sample(Attempt attempt, long dueNanos) {
+    boolean isOverdue(long nowNanos) {
+      return nowNanos - dueNanos > 0;
+    }
+  }
+
+  synchronized void onRejected(Attempt attempt, long nowNanos) {
+    boolean java = attempt.client() == ClientKind.JAVA;
+    expected.add(attempt, java ? JAVA_RETRY : PATRONI_RETRY, nowNanos);
+    if (java && samples.size() < CONNECTIONS_MAX) {
+      samples.putIfAbsent(attempt.source(), new Sample(attempt, nowNanos + JAVA_RETRY.toNanos()));
+    }
+  }
+
+  /// A read of a client with other endpoints never counts as a retry: equal reads are common, and jetcd repeats one that fails.
+  synchronized boolean isRetry(Attempt attempt, long nowNanos) {
+    Sample sample = samples.get(attempt.source());
+    if (sample != null && sample.isOverdue(nowNanos)) {
+      return attempt.kind() != CallKind.READ && expected.takeOne(attempt, nowNanos);
+    }
+    if (sample != null && sample.attempt().equals(attempt)) {
+      samples.remove(attempt.source());
+    }
+    return expected.takeOne(attempt, nowNanos);
+  }
+
+  synchronized void clear() {
+    expected.clear();
+    samples.clear();
+  }
+}

@@ -1,0 +1,11 @@
+/// **Sends the clients of a sick member to other members** (decision 091).
+///
+/// `Redirects` wraps each client call in a `RedirectedCall`. `RedirectPolicy` decides from the member's health, the `ClientKind` and the
+/// `CallKind` whether the call is served. `Retries` recognizes a client that keeps coming back, and `DrainSchedule` decides when to
+/// close connections.
+///
+/// Start reading at `RedirectPolicy`.
+@NullMarked
+package io.coxswain.server.frontend.api.redirect;
+
+import org.jspecify.annotations.NullMarked;

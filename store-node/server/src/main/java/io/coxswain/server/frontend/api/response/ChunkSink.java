@@ -1,0 +1,79 @@
+package io.coxswain.server.frontend.api.response;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.server.limits.memory.CallOrigin;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Direct access to the transport stream of one gRPC call. It bypasses gRPC, which accepts only
+/// whole messages and keeps each in memory until the client has read it.
+public interface ChunkSink {
+  /// The stream whose call is being opened on this thread.
+  ThreadLocal<@Nullable ChunkSink> OPENING = new ThreadLocal<>();
+
+  /// The client for which this thread calls the member's own services. Such calls have no stream.
+  ThreadLocal<CallOrigin> ON_BEHALF_OF = ThreadLocal.withInitial(() -> CallOrigin.INTERNAL);
+
+  /// The origin of the call that is being opened on this thread.
+  static CallOrigin openingOrigin() {
+    ChunkSink stream = OPENING.get();
+    return stream == null ? ON_BEHALF_OF.get() : stream.origin();
+  }
+
+  CallOrigin origin();
+
+  /// Sends a chunk of a message, after everything that gRPC has written. Call it only on the
+  /// client's event loop.
+  ///
+  /// @param sent notified when the write completes; the client has then read all but one
+  ///     flow-control window
+  void send(ByteString chunk, Sent sent);
+
+  /// Whether the sink forwards bytes unchanged. If not, it accepts only the chunks of a
+  /// `RangeResponse`.
+  default boolean acceptsAnyMessage() {
+    return true;
+  }
+
+  /// Returns the maximum size of one write. Small writes make a slow client distinguishable from a
+  /// stalled one. A chunk may be split at any byte to meet this limit.
+  default int sliceBytesMax() {
+    return 64 << 10;
+  }
+
+  /// Runs `action` once the client has read the whole response or has disconnected. Called after
+  /// gRPC reports the call as complete.
+  default void whenConsumed(Runnable action) {
+    action.run();
+  }
+
+  /// Resets the stream immediately and drops its unsent data. May be called from any thread.
+  void reset();
+
+  /// Ends the stream so that the client's transport may repeat the request, which must have had no effect. Any thread.
+  default void refuseStream() {
+    reset();
+  }
+
+  /// The `User-Agent` of a JSON request, which may be the empty string. Empty for gRPC.
+  default Optional<String> jsonUserAgent() {
+    return Optional.empty();
+  }
+
+  /// Whether the connection is writable. If it is, unsent data waits only for the client's
+  /// flow-control window. May be called from any thread.
+  default boolean isWritable() {
+    return false;
+  }
+
+  /// Receives the outcome of writing a chunk.
+  @FunctionalInterface
+  interface Sent {
+    void done(boolean success);
+
+    /// Reports that part of the chunk has been written.
+    ///
+    /// @param next the size of the next write in bytes
+    default void progress(long next) {}
+  }
+}

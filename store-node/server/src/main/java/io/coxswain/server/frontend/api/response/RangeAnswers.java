@@ -1,0 +1,125 @@
+package io.coxswain.server.frontend.api.response;
+
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.RangeResponse;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.statemachine.txn.RangeTranslation;
+import io.coxswain.server.storage.mvcc.KvReads;
+import io.coxswain.server.storage.mvcc.RangeAnswer;
+import io.coxswain.server.storage.mvcc.RangeQuery;
+import io.coxswain.server.storage.mvcc.RangeScan;
+import io.coxswain.server.storage.mvcc.ReadCost;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/// Serves ranges of any size within the [AnswerBudget]. A range that is small and quick to read is
+/// built in one piece, and any other is sent in chunks. Its size is known before any value is read.
+public final class RangeAnswers {
+  private static final ReadCost SMALL =
+      new ReadCost(AnswerBudget.SMALL_BYTES_MAX, ReadCost.STEP_NANOS);
+
+  /// A range that costs more than this runs as background work, because one ReadIndex round can
+  /// release hundreds of ranges at once.
+  private static final ReadCost QUICK = new ReadCost(SMALL.bytes() / 8, SMALL.nanos() / 8);
+
+  private final KvReads kv;
+  private final Headers headers;
+  private final AnswerBudget budget;
+  private final CallerLoop loops;
+
+  public RangeAnswers(KvReads kv, Headers headers, AnswerBudget budget, CallerLoop loops) {
+    this.kv = kv;
+    this.headers = headers;
+    this.budget = budget;
+    this.loops = loops;
+  }
+
+  /// Reads a small range, or prepares a large one to be sent in chunks.
+  ///
+  /// @param request a validated request whose ReadIndex wait, if any, is over
+  public CompletableFuture<RangeResult> read(RangeRequest request, ChunkedCall<?, ?> call) {
+    RangeQuery query = RangeTranslation.toQuery(request);
+    if (request.getRangeEnd().isEmpty()) {
+      return readWithinBudget(query, call);
+    }
+    if (!budget.small().isFull(call.origin().holder())) {
+      try {
+        return readWhole(query, QUICK, call);
+      } catch (KvReads.AnswerTooLarge _) {
+        // Fall through and read the range as background work.
+      }
+    }
+    return CompletableFuture.completedFuture(query)
+        .thenComposeAsync(
+            same -> readWithinBudget(same, call), loops.background(call.origin().holder()));
+  }
+
+  private CompletableFuture<RangeResult> readWithinBudget(
+      RangeQuery query, ChunkedCall<?, ?> call) {
+    if (!budget.small().isFull(call.origin().holder())) {
+      return readWholeOrChunked(query, call);
+    }
+    // Reserve the maximum, because the size is unknown until the response is built.
+    return budget
+        .small()
+        .reserve(AnswerBudget.SMALL_BYTES_MAX, false, call)
+        .thenComposeAsync(
+            grant -> {
+              try {
+                return readWholeOrChunked(query, call);
+              } finally {
+                grant.release();
+              }
+            },
+            loops.background(call.origin().holder()));
+  }
+
+  private CompletableFuture<RangeResult> readWholeOrChunked(
+      RangeQuery query, ChunkedCall<?, ?> call) {
+    try {
+      return readWhole(query, SMALL, call);
+    } catch (KvReads.AnswerTooLarge _) {
+      return prepareChunked(query, call);
+    }
+  }
+
+  /// @throws KvReads.AnswerTooLarge if the range costs more than `max`
+  private CompletableFuture<RangeResult> readWhole(
+      RangeQuery query, ReadCost max, ChunkedCall<?, ?> call) {
+    RangeAnswer found = kv.range(query, max);
+    RangeResponse response = RangeTranslation.toResponse(found, headers.at(found.revision()));
+    int bytes = response.getSerializedSize();
+    if (bytes > AnswerBudget.TINY_BYTES_MAX) {
+      call.whenEnded(budget.small().reserveNow(bytes, call)::release);
+    }
+    return CompletableFuture.completedFuture(new RangeResult.Whole(response));
+  }
+
+  private CompletableFuture<RangeResult> prepareChunked(RangeQuery query, ChunkedCall<?, ?> call) {
+    Executor loop = loops.background(call.origin().holder());
+    return budget
+        .large()
+        .reserve(RangePieces.CHUNK_BYTES, false, call)
+        .thenComposeAsync(
+            grant -> {
+              call.whenEnded(grant::release);
+              grant.markBuilding();
+              RangeScan scan = kv.scan(query, budget.large().bytesMax() / 4);
+              call.whenEnded(scan::close);
+              return SteppedScan.prepare(scan, loop)
+                  .thenApply(prepared -> chunkedResult(prepared, grant, call, loop));
+            },
+            loop);
+  }
+
+  private RangeResult chunkedResult(
+      RangeScan prepared, AnswerBudget.Grant grant, ChunkedCall<?, ?> call, Executor loop) {
+    var header = headers.at(prepared.summary().revision());
+    RangePieces chunks = new RangePieces(prepared, header, grant, loop);
+    call.whenEnded(chunks::end);
+    if (chunks.messageBytes() > Integer.MAX_VALUE || !call.canSendChunks()) {
+      throw TooLarge.MESSAGE.toException();
+    }
+    return new RangeResult.Chunked(call, chunks);
+  }
+}

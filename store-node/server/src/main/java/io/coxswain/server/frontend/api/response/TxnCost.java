@@ -1,0 +1,146 @@
+package io.coxswain.server.frontend.api.response;
+
+import io.coxswain.api.etcd.Compare;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.statemachine.txn.Comparison;
+import io.coxswain.server.statemachine.txn.RangeTranslation;
+import io.coxswain.server.storage.mvcc.KvReads;
+import io.coxswain.server.storage.mvcc.RangeQuery;
+import io.coxswain.server.storage.mvcc.ReadCost;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Estimates the cost of the reads in a write or transaction before it is proposed. Once an entry
+/// is committed, every member must apply it and can apply nothing else meanwhile, so a request that
+/// would take too long is never proposed.
+final class TxnCost {
+  private final KvReads kv;
+
+  /// The limit for one request.
+  private final ReadCost max;
+
+  /// @param bytesMax the maximum size of one response
+  TxnCost(KvReads kv, long bytesMax) {
+    this.kv = kv;
+    this.max = new ReadCost(bytesMax, ReadCost.TXN_NANOS);
+  }
+
+  /// Estimates the response size. Sums all branches if that total is small, and otherwise only the
+  /// branches that the current state selects.
+  ///
+  /// @param spentNanos the part of the time limit that authorization takes
+  /// @throws KvReads.AnswerTooLarge if the transaction exceeds the memory or time limit
+  long responseBytes(TxnRequest txn, long spentNanos) {
+    ReadCost left = max.minus(new ReadCost(0, spentNanos));
+    new Comparing(left.nanos()).chargeAll(txn);
+    try {
+      ReadCost small =
+          new ReadCost(Math.min(max.bytes(), AnswerBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
+      return new Reading(true, small).bytesOf(reading -> reading.add(txn));
+    } catch (KvReads.AnswerTooLarge _) {
+      return new Reading(false, left).bytesOf(reading -> reading.add(txn));
+    }
+  }
+
+  /// Estimates the size of the previous value that a put returns.
+  long responseBytes(PutRequest put) {
+    return new Reading(true, max).bytesOf(reading -> reading.add(put));
+  }
+
+  /// Estimates the size of the previous values that a delete returns.
+  long responseBytes(DeleteRangeRequest delete) {
+    return new Reading(true, max).bytesOf(reading -> reading.add(delete));
+  }
+
+  /// Charges every comparison against the time limit, because it is unknown until apply time which
+  /// nested ones run.
+  private final class Comparing {
+    private long nanosLeft;
+
+    Comparing(long nanosMax) {
+      nanosLeft = nanosMax;
+    }
+
+    void chargeAll(TxnRequest txn) {
+      for (Compare compare : txn.getCompareList()) {
+        nanosLeft -= Comparison.estimateNanos(kv, compare, nanosLeft);
+        if (nanosLeft < 0) {
+          throw new KvReads.AnswerTooLarge();
+        }
+      }
+      chargeNested(txn.getSuccessList());
+      chargeNested(txn.getFailureList());
+    }
+
+    private void chargeNested(List<RequestOp> branch) {
+      for (RequestOp operation : branch) {
+        if (operation.hasRequestTxn()) {
+          chargeAll(operation.getRequestTxn());
+        }
+      }
+    }
+  }
+
+  /// Subtracts the read cost of each operation from the remaining limit.
+  private final class Reading {
+    private final boolean allBranches;
+    private ReadCost left;
+
+    Reading(boolean allBranches, ReadCost max) {
+      this.allBranches = allBranches;
+      this.left = max;
+    }
+
+    long bytesOf(Consumer<Reading> operations) {
+      long before = left.bytes();
+      operations.accept(this);
+      return before - left.bytes();
+    }
+
+    void add(TxnRequest txn) {
+      boolean succeeds =
+          !allBranches
+              && txn.getCompareList().stream()
+                  .allMatch(compare -> Comparison.evaluate(kv::visit, 0, compare));
+      if (allBranches || succeeds) {
+        txn.getSuccessList().forEach(this::add);
+      }
+      if (allBranches || !succeeds) {
+        txn.getFailureList().forEach(this::add);
+      }
+    }
+
+    private void add(RequestOp operation) {
+      switch (operation.getRequestCase()) {
+        case REQUEST_RANGE -> add(RangeTranslation.toQuery(operation.getRequestRange()));
+        case REQUEST_PUT -> add(operation.getRequestPut());
+        case REQUEST_DELETE_RANGE -> add(operation.getRequestDeleteRange());
+        case REQUEST_TXN -> add(operation.getRequestTxn());
+        case REQUEST_NOT_SET -> {}
+      }
+    }
+
+    void add(PutRequest put) {
+      if (put.getPrevKv()) {
+        add(RangeQuery.ofKey(put.getKey()));
+      }
+    }
+
+    void add(DeleteRangeRequest delete) {
+      if (delete.getPrevKv()) {
+        add(RangeQuery.ofRange(delete.getKey(), delete.getRangeEnd()));
+      }
+    }
+
+    private void add(RangeQuery query) {
+      try {
+        left = left.minus(kv.cost(query, left));
+      } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture _) {
+        // At apply time the range is either rejected, or its revision exists by then.
+      }
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package io.coxswain.server.frontend.api.watch;
+
+import com.google.common.collect.Iterables;
+import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.server.frontend.api.metrics.SampledCall;
+import io.coxswain.server.frontend.api.response.Headers;
+import io.coxswain.server.statemachine.contract.Faults;
+import io.coxswain.server.statemachine.watch.WatchAccount;
+import io.coxswain.server.statemachine.watch.WatchOutlet;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Sends a watch stream's notices to a gRPC client. The hub sends from its own lane and
+/// [WatchConversation] from the client's event loop, so a lock serializes the messages.
+public final class GrpcWatchOutlet implements WatchOutlet {
+  /// The watch ID of a response that belongs to no particular watcher.
+  static final long NO_WATCH_ID = -1;
+
+  private final ServerCallStreamObserver<WatchResponse> client;
+  private final Headers headers;
+  private final UnreadBytes unread;
+  private final SharedEvent.Pool sharedEvents;
+  private final WatchAccount account;
+
+  /// Null if the client is inside the process.
+  private final @Nullable WatchCall<?, ?> call = WatchCall.current();
+
+  private boolean closed;
+
+  /// Must be constructed while the call is being opened.
+  public GrpcWatchOutlet(
+      ServerCallStreamObserver<WatchResponse> client,
+      Headers headers,
+      UnreadBytes unread,
+      SharedEvent.Pool sharedEvents,
+      WatchAccount account) {
+    this.account = account;
+    this.client = client;
+    this.headers = headers;
+    this.unread = unread;
+    this.sharedEvents = sharedEvents;
+  }
+
+  @Override
+  public String client() {
+    return call == null ? "" : SampledCall.addressOf(call);
+  }
+
+  @Override
+  public boolean isReady() {
+    return unread.canSendMore();
+  }
+
+  @Override
+  public synchronized void send(Notice notice) {
+    if (closed || client.isCancelled()) {
+      return;
+    }
+    if (call != null
+        && call.canSendLarge()
+        && notice instanceof Notice.Events events
+        && Iterables.any(events.events(), SharedEvent::isLarge)) {
+      sendLarge(events, call);
+      return;
+    }
+    WatchResponse message = toWire(notice, headers);
+    boolean packed = call != null && call.wouldPack(message);
+    client.onNext(message);
+    unread.recordSent(message.getSerializedSize(), packed);
+  }
+
+  private void sendLarge(Notice.Events notice, WatchCall<?, ?> watchCall) {
+    WatchResponse envelope =
+        toWire(
+            new Notice.Events(notice.watchId(), notice.revision(), List.of(), notice.fragment()),
+            headers);
+    List<SharedEvent> events = notice.events().stream().map(sharedEvents::of).toList();
+    watchCall.sendLarge(envelope, events);
+    unread.recordSent(events);
+  }
+
+  @Override
+  public long unreadNanos() {
+    return unread.waitingNanos();
+  }
+
+  @Override
+  public long unreadBytes() {
+    return unread.total();
+  }
+
+  @Override
+  public boolean joinsFragments() {
+    return call != null && call.isFromGoClient();
+  }
+
+  @Override
+  public WatchAccount account() {
+    return account;
+  }
+
+  @Override
+  public void abort() {
+    unread.resetStream();
+  }
+
+  /// Records that the client has read everything that was sent.
+  ///
+  /// @return whether the hub is waiting for the stream to become ready
+  boolean onDrained() {
+    return unread.onDrained();
+  }
+
+  /// Ends the stream with an error; later notices are dropped.
+  synchronized void fail(Throwable failure) {
+    if (!closed) {
+      closed = true;
+      client.onError(Faults.toStatus(failure).asRuntimeException());
+      if (!unread.canSendMore()) {
+        unread.resetStream(); // A stalled client would not read the error either.
+      }
+      unread.onDrained();
+    }
+  }
+
+  /// Drops later notices and releases the stream's memory. Called when the call has ended.
+  synchronized void close() {
+    closed = true;
+    unread.onDrained();
+  }
+
+  static WatchResponse toWire(Notice notice, Headers headers) {
+    WatchResponse.Builder response =
+        WatchResponse.newBuilder()
+            .setHeader(headers.at(notice.revision()))
+            .setWatchId(notice.watchId());
+    return switch (notice) {
+      case Notice.Created _ -> response.setCreated(true).build();
+      case Notice.Cancelled cancelled when cancelled.compactRevision() > 0 ->
+          // As in etcd, the header of a compaction error has no revision.
+          response
+              .setHeader(headers.withoutRevision())
+              .setCanceled(true)
+              .setCompactRevision(cancelled.compactRevision())
+              .setCancelReason(cancelled.reason())
+              .build();
+      case Notice.Cancelled cancelled ->
+          // A rejected watcher is created and cancelled in one message, without an ID.
+          response
+              .setCreated(cancelled.watchId() == NO_WATCH_ID)
+              .setCanceled(true)
+              .setCancelReason(cancelled.reason())
+              .build();
+      case Notice.Events events ->
+          response.addAllEvents(events.events()).setFragment(events.fragment()).build();
+      case Notice.Progress _ -> response.build();
+    };
+  }
+}

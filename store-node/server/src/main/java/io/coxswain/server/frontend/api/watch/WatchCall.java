@@ -1,0 +1,266 @@
+package io.coxswain.server.frontend.api.watch;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnsafeByteOperations;
+import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.server.base.grpc.RawHeader;
+import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.frontend.api.response.ChunkSink;
+import io.coxswain.server.limits.memory.Holder;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The call of a watch stream. Two kinds of messages bypass gRPC: large events, which gRPC would
+/// copy for every stream, and backlogged small messages, for each of which gRPC would allocate a
+/// buffer. Callers see an ordinary call. Thread-safe.
+public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+  private static final Context.Key<WatchCall<?, ?>> CURRENT = Context.key("watch call");
+  private static final Context.Key<Holder> HOLDER = Context.key("watch holder");
+  private static final int PREFIX_BYTES = 5;
+
+  /// Messages below this size may be packed into one write.
+  private static final int SMALL_BYTES = 4096;
+
+  private final ChunkSink sink;
+  private final Executor loop;
+  private final LongConsumer sentBytes;
+  private final boolean fromGoClient;
+  private Runnable onReady = () -> {};
+
+  /// Framed messages that wait until gRPC's own queue is empty. This field and those below are
+  /// guarded by `this`.
+  private final Queue<ByteString> waiting = new ArrayDeque<>();
+
+  /// The number of incomplete writes that bypassed gRPC.
+  private int writesInFlight;
+
+  /// Whether the first message was sent. It must go through gRPC so that it follows the headers.
+  private boolean begun;
+
+  private boolean ended;
+
+  private WatchCall(
+      ServerCall<Q, R> call,
+      Metadata headers,
+      ChunkSink sink,
+      Executor loop,
+      LongConsumer sentBytes) {
+    super(call);
+    this.fromGoClient = headers.containsKey(RawHeader.CLIENT_API_VERSION);
+    this.sink = sink;
+    this.loop = loop;
+    this.sentBytes = sentBytes;
+  }
+
+  /// Returns an interceptor that wraps every call that has a transport stream. It must be the
+  /// outermost interceptor.
+  ///
+  /// @param sentBytes counts the bytes that bypass gRPC
+  public static ServerInterceptor interceptor(CallerLoop loops, LongConsumer sentBytes) {
+    return new ServerInterceptor() {
+      @Override
+      public <Q, R> ServerCall.Listener<Q> interceptCall(
+          ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        ChunkSink sink = ChunkSink.OPENING.get();
+        Context held = Context.current().withValue(HOLDER, ChunkSink.openingOrigin().holder());
+        if (sink == null) {
+          return Contexts.interceptCall(held, call, headers, next);
+        }
+        WatchCall<Q, R> watch = new WatchCall<>(call, headers, sink, loops.current(), sentBytes);
+        Context context = held.withValue(CURRENT, watch);
+        return watch.wrapListener(Contexts.interceptCall(context, watch, headers, next));
+      }
+    };
+  }
+
+  /// The call that is being opened on this thread; null if it came from inside the process.
+  static @Nullable WatchCall<?, ?> current() {
+    return CURRENT.get();
+  }
+
+  /// The holder of the call that is being opened on this thread.
+  public static Holder currentHolder() {
+    return HOLDER.get();
+  }
+
+  private ServerCall.Listener<Q> wrapListener(ServerCall.Listener<Q> next) {
+    onReady = next::onReady;
+    return new SimpleForwardingServerCallListener<>(next) {
+      @Override
+      public void onReady() {
+        sendWaiting();
+        notifyIfReady();
+      }
+
+      @Override
+      public void onCancel() {
+        end();
+        super.onCancel();
+      }
+    };
+  }
+
+  @Override
+  public synchronized boolean isReady() {
+    return waiting.isEmpty() && writesInFlight == 0 && super.isReady();
+  }
+
+  @Override
+  public synchronized void sendMessage(R message) {
+    MessageLite envelope = (MessageLite) message;
+    if (waiting.isEmpty() && !wouldPack(envelope)) {
+      begun = true;
+      super.sendMessage(message);
+    } else {
+      add(framed(envelope, List.of()));
+    }
+  }
+
+  /// Whether this message, sent now, would share its buffer with others.
+  synchronized boolean wouldPack(MessageLite message) {
+    return begun
+        && canSendLarge()
+        && message.getSerializedSize() + PREFIX_BYTES < SMALL_BYTES
+        && !isReady();
+  }
+
+  boolean isFromGoClient() {
+    return fromGoClient;
+  }
+
+  /// False for a client of the JSON gateway.
+  boolean canSendLarge() {
+    return sink.acceptsAnyMessage();
+  }
+
+  /// Sends a message followed by its large events. It must not be the stream's first message, which
+  /// triggers the headers.
+  void sendLarge(WatchResponse envelope, List<SharedEvent> events) {
+    add(framed(envelope, events));
+  }
+
+  private synchronized void add(ByteString message) {
+    if (ended) {
+      return;
+    }
+    waiting.add(message);
+    sentBytes.accept(message.size() - PREFIX_BYTES);
+    if (waiting.size() == 1) {
+      loop.execute(this::sendWaiting);
+    }
+  }
+
+  /// Whether unsent data waits only for the client's flow-control window, and so uses no socket
+  /// buffers.
+  synchronized boolean isBlockedByFlowControl() {
+    return writesInFlight > 0 && sink.isWritable();
+  }
+
+  /// Resets the stream immediately. Used when the client does not read.
+  void reset() {
+    sink.reset();
+  }
+
+  @Override
+  public void close(Status status, Metadata trailers) {
+    end();
+    super.close(status, trailers);
+  }
+
+  private synchronized void end() {
+    ended = true;
+    waiting.clear();
+  }
+
+  /// Runs on the client's event loop. gRPC writes there too, so later messages cannot overtake
+  /// these.
+  private void sendWaiting() {
+    for (ByteString next = nextChunk(); next != null; next = nextChunk()) {
+      sink.send(next, _ -> onWriteDone());
+    }
+  }
+
+  /// Returns the next chunk to write, or null if nothing may be written yet. Consecutive small
+  /// messages accumulate until the previous write completes, and then form one chunk.
+  private synchronized @Nullable ByteString nextChunk() {
+    // Check under the lock, or gRPC could be given an earlier message in between. If gRPC is not
+    // ready, its onReady callback retries.
+    if (waiting.isEmpty() || !super.isReady()) {
+      return null;
+    }
+    boolean small = waiting.element().size() < SMALL_BYTES;
+    if (small && writesInFlight > 0) {
+      return null;
+    }
+    writesInFlight++;
+    return small ? packSmallMessages() : waiting.remove();
+  }
+
+  private synchronized ByteString packSmallMessages() {
+    List<ByteString> run = new ArrayList<>();
+    while (!waiting.isEmpty() && waiting.element().size() < SMALL_BYTES) {
+      run.add(waiting.remove());
+    }
+    ByteBuffer packed = ByteBuffer.allocate(run.stream().mapToInt(ByteString::size).sum());
+    run.forEach(message -> message.copyTo(packed));
+    return UnsafeByteOperations.unsafeWrap(packed.array());
+  }
+
+  /// Adds gRPC's message framing, without copying the events.
+  ///
+  /// @param envelope the fields that precede the events
+  private static ByteString framed(MessageLite envelope, List<SharedEvent> events) {
+    int length = envelope.getSerializedSize();
+    for (SharedEvent event : events) {
+      length += event.bytes().size();
+    }
+    byte[] head = new byte[PREFIX_BYTES + envelope.getSerializedSize()];
+    ByteBuffer.wrap(head).putInt(1, length); // The first byte says that it is not compressed.
+    try {
+      envelope.writeTo(
+          CodedOutputStream.newInstance(head, PREFIX_BYTES, envelope.getSerializedSize()));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
+    }
+    ByteString message = UnsafeByteOperations.unsafeWrap(head);
+    for (SharedEvent event : events) {
+      message = message.concat(event.bytes());
+    }
+    return message;
+  }
+
+  private void onWriteDone() {
+    synchronized (this) {
+      writesInFlight--;
+      if (!waiting.isEmpty()) {
+        loop.execute(this::sendWaiting);
+      }
+    }
+    notifyIfReady();
+  }
+
+  private void notifyIfReady() {
+    if (isReady()) {
+      onReady.run();
+    }
+  }
+}

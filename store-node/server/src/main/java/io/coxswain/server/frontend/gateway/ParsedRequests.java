@@ -1,0 +1,108 @@
+package io.coxswain.server.frontend.gateway;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import io.coxswain.api.etcd.Compare;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.frontend.api.response.ChunkSink;
+import io.coxswain.server.frontend.gateway.limits.InboundBudget;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.Collection;
+import java.util.List;
+
+/// Accounts for the objects of a parsed gRPC request. Empty operations and unknown fields take many times their length on the heap.
+final class ParsedRequests implements ServerInterceptor {
+  private static final long OBJECT_BYTES = 64;
+  private static final long UNKNOWN_FIELD_BYTES = 256;
+
+  /// The memory account of a call's stream.
+  interface Account {
+    /// Reserves memory until the call ends, or rejects the call and returns false.
+    boolean retainOrReject(long objectBytes);
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    if (!(ChunkSink.OPENING.get() instanceof Account account)
+        || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
+      return next.startCall(call, headers);
+    }
+    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+      private boolean rejected;
+
+      @Override
+      public void onMessage(Q request) {
+        long bytes = objectBytes(request);
+        rejected |= bytes > InboundBudget.SMALL_REQUEST_BYTES && !account.retainOrReject(bytes);
+        if (!rejected) {
+          super.onMessage(request);
+        }
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (!rejected) {
+          super.onHalfClose();
+        }
+      }
+    };
+  }
+
+  private static long objectBytes(Object value) {
+    return switch (value) {
+      case Message message ->
+          OBJECT_BYTES + unknownBytes(message.getUnknownFields()) + fieldBytes(message);
+      case UnknownFieldSet group -> UNKNOWN_FIELD_BYTES + unknownBytes(group);
+      case List<?> repeated -> sum(repeated);
+      default -> OBJECT_BYTES;
+    };
+  }
+
+  /// The frequent requests are listed because reflection is slow.
+  private static long fieldBytes(Message message) {
+    return switch (message) {
+      case PutRequest _, RangeRequest _, DeleteRangeRequest _, Compare _ -> 0;
+      case TxnRequest txn ->
+          sum(txn.getCompareList()) + sum(txn.getSuccessList()) + sum(txn.getFailureList());
+      case RequestOp op when op.hasRequestPut() -> objectBytes(op.getRequestPut());
+      case RequestOp op when op.hasRequestRange() -> objectBytes(op.getRequestRange());
+      default -> sum(message.getAllFields().values());
+    };
+  }
+
+  private static long unknownBytes(UnknownFieldSet unknown) {
+    if (unknown.isEmpty()) {
+      return 0;
+    }
+    long bytes = 0;
+    for (UnknownFieldSet.Field field : unknown.asMap().values()) {
+      bytes +=
+          UNKNOWN_FIELD_BYTES
+              + sum(
+                  List.of(
+                      field.getVarintList(),
+                      field.getFixed32List(),
+                      field.getFixed64List(),
+                      field.getLengthDelimitedList(),
+                      field.getGroupList()));
+    }
+    return bytes;
+  }
+
+  private static long sum(Collection<?> values) {
+    long bytes = 0;
+    for (Object value : values) {
+      bytes += objectBytes(value);
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,297 @@
+package io.coxswain.server.frontend.gateway.limits;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.pacing.Pacing;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ReflectiveChannelFactory;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Limits the client connections on all ports to the memory that the key index leaves free. Open
+/// calls share that memory ([StreamBudget]). At the limit, a new connection either evicts one of
+/// the largest holder ([OpenConnections]) or is closed. When the key index grows, surplus
+/// connections are closed, and their clients reconnect or move to another member. Thread-safe.
+///
+/// Beyond the limit, a few overflow connections may each make one HTTP/1.1 request. Otherwise the
+/// kubelet, whose probes use the same port, would restart a member for having many clients. The
+/// operator and administrators use them too. gRPC cannot: its clients send a request only after the
+/// server's HTTP/2 preface, and a client that is disconnected after the preface reconnects without
+/// backoff.
+public final class ConnectionLimit {
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
+
+  /// An idle connection with a watch takes 9.4 KB of heap (and 3 KB in the kernel).
+  static final long BYTES_EACH = 10 * 1024;
+
+  /// Connections may use this fraction of the heap even when the key index is full.
+  private static final int HEAP_DIVISOR = 32;
+
+  /// Limits the unsent data that the kernel buffers for a slow client. It counts as the member's
+  /// memory, and would otherwise reach megabytes per connection.
+  private static final long UNSENT_BYTES_MAX = 128 * 1024;
+
+  /// A connection is closed, which frees its memory, if its client accepts no pending data for this
+  /// long.
+  private static final int STUCK_MILLIS_MAX = 30_000;
+
+  private static final int OVERFLOW_MAX = 32;
+  private static final long OVERFLOW_SECONDS_MAX = 5;
+
+  private static final long CHECK_INTERVAL_SECONDS = 1;
+
+  private final Ledger memory;
+
+  /// Half of the process's limit. The rest is for data files and peer connections.
+  private final long fileDescriptors;
+
+  private final Users users;
+  private final Pacing pacing;
+  private final StreamBudget calls;
+  private final AtomicLong accepted = new AtomicLong();
+  private final OpenConnections<Channel> open = new OpenConnections<>();
+  private final Set<Channel> overflow = ConcurrentHashMap.newKeySet();
+
+  /// Whether the warning about rejected connections has been logged.
+  private final AtomicBoolean warned = new AtomicBoolean();
+
+  ConnectionLimit(Ledger memory, Clock clock, Users users, Pacing pacing) {
+    this.pacing = pacing;
+    this.users = users;
+    this.calls = new StreamBudget(this::bytesMax, clock);
+    this.memory = memory;
+    this.fileDescriptors =
+        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+            ? unix.getMaxFileDescriptorCount() / 2
+            : Integer.MAX_VALUE;
+  }
+
+  /// Returns a factory for listening channels whose connections count against this limit.
+  ///
+  /// @param allowOverflow whether to accept overflow connections, which requires a port that serves
+  ///     HTTP/1.1
+  public ChannelFactory<ServerChannel> channelFactory(
+      Class<? extends ServerChannel> kind, boolean allowOverflow) {
+    ChannelFactory<? extends ServerChannel> plain = new ReflectiveChannelFactory<>(kind);
+    return () -> {
+      ServerChannel listening = plain.newChannel();
+      listening.pipeline().addLast(new Door(allowOverflow));
+      return listening;
+    };
+  }
+
+  /// Returns the number of open connections, excluding overflow connections.
+  public int openCount() {
+    return open.size();
+  }
+
+  /// Returns the current connection limit, which varies with the free memory.
+  public long max() {
+    return Math.max(1, Math.min(fileDescriptors, maxByMemory()));
+  }
+
+  private long maxByMemory() {
+    return (bytesMax() - calls.used()) / BYTES_EACH;
+  }
+
+  private long bytesMax() {
+    long leftByKeys = memory.bytesMax(Share.KEY_INDEX) - memory.used(Share.KEY_INDEX);
+    return Math.max(leftByKeys, memory.plan().heapBytes() / HEAP_DIVISOR);
+  }
+
+  public StreamBudget calls() {
+    return calls;
+  }
+
+  void tick() {
+    open.tick();
+    calls.tick();
+  }
+
+  /// With authentication disabled, the holder of a connection is the client's host.
+  private Holder initialHolder(Channel connection) {
+    if (users.isAuthEnabled()) {
+      return Holder.ANONYMOUS;
+    }
+    return Holder.host(
+        connection.remoteAddress() instanceof InetSocketAddress remote
+            ? remote.getHostString()
+            : "");
+  }
+
+  private boolean tryEvictFor(Holder newcomer) {
+    Optional<Channel> evicted = open.evictFor(newcomer);
+    evicted.ifPresent(connection -> {
+      warn(connection);
+      abort(connection);
+    });
+    return evicted.isPresent();
+  }
+
+  /// Whether the connection was accepted beyond the limit, and so must close after its first
+  /// response.
+  public boolean isOverflow(Channel connection) {
+    return overflow.contains(connection);
+  }
+
+  /// Returns false and logs a warning for an overflow connection. The caller must then close it
+  /// without sending anything, so that gRPC clients back off.
+  public boolean tryAdmitHttp2(Channel connection) {
+    if (isOverflow(connection)) {
+      warn(connection);
+      return false;
+    }
+    return true;
+  }
+
+  /// Returns the open connections, excluding overflow connections.
+  public List<Channel> all() {
+    return open.all();
+  }
+
+  /// Aborts every connection. The result completes when all are closed.
+  public Future<Void> abortAll() {
+    ChannelGroup all = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    all.addAll(open.all());
+    all.addAll(overflow);
+    all.forEach(ConnectionLimit::abort);
+    return all.newCloseFuture();
+  }
+
+  /// Closes a connection abruptly, like a network failure, so that the client reconnects. With a
+  /// normal close, gRPC waits for as long as the client keeps a stream open. Cancelling the streams
+  /// is no alternative, because the Go client treats that as permanent, even for watches.
+  private static void abort(Channel connection) {
+    if (connection.isRegistered()) {
+      connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));
+    } else {
+      // Just accepted: the initializer runs once the connection has an event loop.
+      connection
+          .pipeline()
+          .addFirst(
+              new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel registered) {
+                  abort(registered);
+                }
+              });
+    }
+  }
+
+  private void onClosed(Channel connection) {
+    overflow.remove(connection);
+    open.remove(connection);
+    if (open.size() < max() / 10 * 9) {
+      warned.set(false);
+    }
+  }
+
+  /// Logs one warning until a tenth of the limit is free again, so that connection churn cannot
+  /// flood the logs.
+  private void warn(Channel refused) {
+    if (warned.compareAndSet(false, true)) {
+      LOG.atWarn()
+          .addKeyValue("address", refused.remoteAddress())
+          .addKeyValue(
+              "reason",
+              "%d client connections are open, and this member has no %s for more"
+                  .formatted(
+                      open.size(),
+                      maxByMemory() < fileDescriptors ? "memory" : "file descriptors (ulimit -n)"))
+          .addKeyValue("remedy", "raise that limit, or make clients share connections")
+          .log("rejected a client connection");
+    }
+  }
+
+  private void closeSurplus() {
+    long surplus = open.size() - Math.max(1, bytesMax() / BYTES_EACH);
+    if (surplus > 0) {
+      LOG.atWarn()
+          .addKeyValue("connections", surplus)
+          .log("closing client connections because the key index needs their memory");
+      for (long i = 0; i < surplus; i++) {
+        open.evict().ifPresent(ConnectionLimit::abort);
+      }
+    }
+  }
+
+  /// Applies the limit to each accepted connection, before any other handler sees it.
+  private final class Door extends ChannelInboundHandlerAdapter {
+    private final int overflowMax;
+
+    Door(boolean allowOverflow) {
+      overflowMax = allowOverflow ? OVERFLOW_MAX : 0;
+    }
+
+    /// Counts a connection until it is closed, or closes it.
+    @Override
+    public void channelRead(ChannelHandlerContext listening, Object message) {
+      Channel connection = (Channel) message;
+      Holder holder = initialHolder(connection);
+      if (open.size() < max() || tryEvictFor(holder)) {
+        open.add(connection, holder);
+      } else if (overflow.size() < overflowMax) {
+        overflow.add(connection);
+        Runnable close =
+            () -> {
+              var _ = connection.close();
+            };
+        var _ = listening.executor().schedule(close, OVERFLOW_SECONDS_MAX, TimeUnit.SECONDS);
+      } else {
+        warn(connection);
+        connection.unsafe().closeForcibly(); // it has no event loop yet
+        return;
+      }
+      ClientConnection.attach(
+          connection,
+          accepted.incrementAndGet(),
+          users,
+          pacing,
+          user -> open.reassign(connection, user));
+      var _ = connection.closeFuture().addListener(_ -> onClosed(connection));
+      if (Epoll.isAvailable()) {
+        connection.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
+        connection.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, STUCK_MILLIS_MAX);
+      }
+      listening.fireChannelRead(connection);
+    }
+
+    /// Starts the periodic check that closes connections when the key index needs their memory.
+    @Override
+    public void channelActive(ChannelHandlerContext listening) {
+      Future<?> checks =
+          listening
+              .executor()
+              .scheduleWithFixedDelay(
+                  ConnectionLimit.this::closeSurplus,
+                  CHECK_INTERVAL_SECONDS,
+                  CHECK_INTERVAL_SECONDS,
+                  TimeUnit.SECONDS);
+      var _ = listening.channel().closeFuture().addListener(_ -> checks.cancel(false));
+      listening.fireChannelActive();
+    }
+  }
+}

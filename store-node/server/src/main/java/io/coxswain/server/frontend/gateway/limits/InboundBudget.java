@@ -1,0 +1,345 @@
+package io.coxswain.server.frontend.gateway.limits;
+
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.FairPool;
+import io.coxswain.server.limits.memory.FairQueue;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.memory.Holdings;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.pacing.Pacing;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/// Charges incoming requests to [Share#REQUESTS] from their first bytes on. Thread-safe and
+/// non-blocking.
+///
+/// Requests up to [#WINDOW_BYTES] need no admission. A larger one is paused at that size until
+/// there is memory for all of it. Half of the share is for large requests, and holders are admitted
+/// round-robin. Clients that write large values are thus slowed down rather than rejected, and a
+/// client that never finishes its request cannot block others for long.
+///
+/// A call can keep its request for as long as it is open, so requests also count against
+/// [#openRequests()] until their calls end.
+public final class InboundBudget {
+  /// The flow-control window with which every HTTP/2 stream begins (RFC 9113, 6.9.2).
+  public static final int WINDOW_BYTES = 65_535;
+
+  /// The fixed cost of a stream covers a request of this size.
+  public static final int SMALL_REQUEST_BYTES = 2048;
+
+  /// A request that waits this long for admission is rejected.
+  private static final long WAIT_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+
+  /// While others need the memory, a request that receives no data for this long is rejected.
+  private static final long IDLE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
+
+  /// After this time a complete request counts only against [#openRequests()], so that long calls
+  /// do not block admission.
+  private static final long SERVICE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+
+  /// Flow control for the client that sends a request. The methods are called under a lock, so they
+  /// must not block and should only schedule their work.
+  public interface Sender {
+    /// Stops the client from sending more of the request. Called on the thread that reports
+    /// received bytes.
+    void pause();
+
+    /// Lets the client send the whole request, of size `bytes`.
+    void resume(long bytes);
+
+    /// Rejects the request for lack of memory.
+    void refuse();
+  }
+
+  private enum State {
+    /// The request is small or has not started, and needs no admission.
+    FREE,
+    /// The request is paused until it is admitted.
+    WAITING,
+    /// The request's full size is reserved while it arrives. It stays reserved in `SERVED`.
+    ADMITTED,
+    SERVED,
+    ENDED
+  }
+
+  private final Ledger memory;
+  private final Clock clock;
+  private final ConnectionLimit connections;
+  private final int bodyBytesMax;
+
+  private final FairPool openRequests;
+  private final FairQueue<Arrival> waiting = new FairQueue<>();
+
+  /// Small requests, and the first bytes of large ones that wait.
+  private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
+
+  /// The incomplete small requests, longest idle first.
+  private final SequencedSet<Arrival> free = new LinkedHashSet<>();
+
+  private final Collection<Arrival> admitted = new LinkedHashSet<>();
+  private final Holdings<Arrival> admittedBytes = new Holdings<>();
+
+  /// @param bodyBytesMax the size limit for the body of one HTTP request
+  public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users, Pacing pacing) {
+    this.memory = memory;
+    this.clock = clock;
+    this.connections = new ConnectionLimit(memory, clock, users, pacing);
+    this.openRequests = new FairPool(memory.plan()::openRequestBytes);
+    this.bodyBytesMax = bodyBytesMax;
+  }
+
+  public ConnectionLimit connections() {
+    return connections;
+  }
+
+  public int bodyBytesMax() {
+    return bodyBytesMax;
+  }
+
+  public FairPool openRequests() {
+    return openRequests;
+  }
+
+  /// The bytes that a request takes from [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
+  public long retainedCost(long bytes) {
+    return Math.min(bytes, openRequests.capacity() / 2);
+  }
+
+  /// @param heldPerByte the bytes of memory that each received byte takes until the request is
+  ///     served
+  public Arrival begin(Holder holder, int heldPerByte, Sender sender) {
+    return new Arrival(holder, heldPerByte, sender);
+  }
+
+  /// Rejects requests that have waited too long or that block others. Call it at least once a
+  /// second.
+  public synchronized void tick() {
+    connections.tick();
+    long now = clock.nanoTime();
+    for (Arrival each : List.copyOf(admitted)) {
+      if (each.state == State.SERVED && now - each.sinceNanos >= SERVICE_NANOS_MAX) {
+        each.end();
+      } else if (each.state == State.ADMITTED
+          && !waiting.isEmpty()
+          && now - each.sinceNanos >= IDLE_NANOS_MAX) {
+        each.refuse();
+      }
+    }
+    evictSlowSenders(now);
+    waiting.stream()
+        .filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX)
+        .toList()
+        .forEach(Arrival::refuse);
+    admitNext();
+  }
+
+  /// Evicts the largest holder's slow requests when a smaller holder waits. This catches senders
+  /// that trickle bytes and so never hit the idle timeout.
+  private void evictSlowSenders(long now) {
+    for (Arrival next : waiting.holderQueues().stream().map(SequencedSet::getFirst).toList()) {
+      long level = admittedBytes.heldBy(next.holder) + next.cost();
+      for (Arrival slow : List.copyOf(admittedBytes.itemsOfLargestAbove(level))) {
+        if (next.state != State.WAITING
+            || now - next.sinceNanos < IDLE_NANOS_MAX
+            || now - slow.admittedNanos < IDLE_NANOS_MAX) {
+          break;
+        }
+        if (slow.state == State.SERVED) {
+          slow.end();
+        } else {
+          slow.refuse();
+        }
+      }
+    }
+  }
+
+  /// When small requests fill the share, rejects those that have stalled, and then the newest of the largest holder.
+  private void makeRoomFor(Arrival last) {
+    while (isOverdrawn() && (last.state == State.FREE || last.state == State.WAITING)) {
+      if (!free.isEmpty() && clock.nanoTime() - free.getFirst().sinceNanos >= IDLE_NANOS_MAX) {
+        free.getFirst().refuse();
+      } else {
+        SequencedSet<Arrival> larger =
+            unadmittedBytes.itemsOfLargestAbove(unadmittedBytes.heldBy(last.holder));
+        (larger.isEmpty() ? last : larger.getLast()).refuse();
+      }
+    }
+  }
+
+  /// Whether the share is exceeded. An oversized request counts as only half of the share, so that
+  /// small requests keep the other half.
+  private boolean isOverdrawn() {
+    long all = memory.bytesMax(Share.REQUESTS);
+    long oversizedExcess = Math.max(0, admittedBytes.total() - all / 2);
+    return memory.used(Share.REQUESTS) - oversizedExcess > all;
+  }
+
+  private void admitNext() {
+    for (Arrival next = pollIfFits(); next != null; next = pollIfFits()) {
+      next.admit();
+      next.sender.resume(next.declaredBytes);
+    }
+  }
+
+  private @Nullable Arrival pollIfFits() {
+    Arrival next = waiting.peek();
+    if (next == null || !fits(next.cost())) {
+      return null;
+    }
+    waiting.markServed(next.holder, next);
+    return next;
+  }
+
+  private boolean fits(long bytes) {
+    return admitted.isEmpty()
+        || admittedBytes.total() + bytes <= memory.bytesMax(Share.REQUESTS) / 2;
+  }
+
+  /// The memory accounting for one request, or for one message at a time of a stream.
+  public final class Arrival {
+    private final Holder holder;
+    private final int heldPerByte;
+    private final Sender sender;
+    private State state = State.FREE;
+    private long declaredBytes;
+    private long reservedBytes;
+    private long sinceNanos;
+    private long admittedNanos;
+
+    private Arrival(Holder holder, int heldPerByte, Sender sender) {
+      this.holder = holder;
+      this.heldPerByte = heldPerByte;
+      this.sender = sender;
+    }
+
+    /// Records that `bytes` of an incomplete request have arrived in total.
+    ///
+    /// @param totalBytes the request's full length
+    public void recordPartial(long bytes, long totalBytes) {
+      synchronized (InboundBudget.this) {
+        if (state == State.SERVED) {
+          end(); // this is the next message of the stream
+        }
+        switch (state) {
+          case FREE -> begin(bytes, totalBytes);
+          case WAITING -> {
+            setReservedBytes(bytes * heldPerByte);
+            makeRoomFor(this);
+          }
+          case ADMITTED -> sinceNanos = clock.nanoTime();
+          case SERVED, ENDED -> {}
+        }
+      }
+    }
+
+    /// Records that the whole request has arrived. An admitted request keeps its reservation until
+    /// it is served. A request to one of the [WaitingRoutes] releases it here, and then counts only
+    /// against [#openRequests()].
+    ///
+    /// @param target the gRPC method or HTTP path
+    public void markComplete(CharSequence target) {
+      synchronized (InboundBudget.this) {
+        if (state == State.ADMITTED && !WaitingRoutes.contains(target)) {
+          state = State.SERVED;
+          sinceNanos = clock.nanoTime();
+        } else if (state != State.SERVED) {
+          end();
+        }
+      }
+    }
+
+    /// Releases the memory after the request was served or its client disconnected. Idempotent.
+    public void release() {
+      synchronized (InboundBudget.this) {
+        end();
+      }
+    }
+
+    /// Releases the memory and resets the state for the stream's next message.
+    private void end() {
+      if (state == State.ENDED) {
+        return;
+      }
+      unregister();
+      state = State.FREE;
+      admitNext();
+    }
+
+    private void refuse() {
+      if (state != State.ENDED) {
+        unregister();
+        state = State.ENDED;
+        sender.refuse();
+        admitNext();
+      }
+    }
+
+    private void unregister() {
+      switch (state) {
+        case FREE -> free.remove(this);
+        case WAITING -> waiting.remove(holder, this);
+        case ADMITTED, SERVED -> {
+          admitted.remove(this);
+          admittedBytes.set(holder, this, 0);
+        }
+        case ENDED -> {}
+      }
+      setReservedBytes(0);
+    }
+
+    private void begin(long bytes, long totalBytes) {
+      declaredBytes =
+          Math.min(totalBytes, bodyBytesMax); // A longer request is rejected when it is read.
+      sinceNanos = clock.nanoTime();
+      free.remove(this);
+      free.add(this);
+      setReservedBytes(bytes * heldPerByte);
+      if (totalBytes > WINDOW_BYTES) {
+        requestAdmission();
+      }
+      if (state != State.ADMITTED) {
+        makeRoomFor(this);
+      }
+    }
+
+    private void requestAdmission() {
+      free.remove(this);
+      if (waiting.isEmpty() && fits(cost())) {
+        admit();
+        sender.resume(declaredBytes);
+      } else {
+        state = State.WAITING;
+        waiting.add(holder, this);
+        sender.pause();
+      }
+    }
+
+    private void admit() {
+      state = State.ADMITTED;
+      sinceNanos = clock.nanoTime();
+      admitted.add(this);
+      admittedNanos = sinceNanos;
+      admittedBytes.set(holder, this, cost());
+      setReservedBytes(cost());
+    }
+
+    private long cost() {
+      return declaredBytes * heldPerByte;
+    }
+
+    private void setReservedBytes(long bytes) {
+      if (bytes > reservedBytes) {
+        memory.reserve(Share.REQUESTS, bytes - reservedBytes);
+      } else {
+        memory.release(Share.REQUESTS, reservedBytes - bytes);
+      }
+      reservedBytes = bytes;
+      unadmittedBytes.set(holder, this, state == State.ADMITTED ? 0 : bytes);
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package io.coxswain.server.frontend.gateway.limits;
+
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.CallOrigin;
+import io.coxswain.server.limits.memory.FairPool;
+import io.coxswain.server.limits.memory.Holder;
+import io.netty.channel.Channel;
+import io.netty.util.AsciiString;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// The memory of open calls on all ports: HTTP/2 streams, HTTP/1.1 requests and WebSockets. Thread-safe.
+///
+/// With authentication enabled, connections that have never presented valid credentials have a small pool of their own, and their calls end after
+/// [#ANONYMOUS_LIFETIME].
+public final class StreamBudget {
+  /// Long enough for a login or a probe on a busy member.
+  static final Duration ANONYMOUS_LIFETIME = Duration.ofSeconds(15);
+
+  private final Clock clock;
+  private final FairPool streams;
+  private final FairPool anonymousStreams;
+  private final FairPool waitingCalls;
+  private final Set<Slot> expiring = ConcurrentHashMap.newKeySet();
+
+  /// @param clientBytes the memory for connections and their calls. The pools leave a part of it, so that new clients can connect.
+  StreamBudget(LongSupplier clientBytes, Clock clock) {
+    this.clock = clock;
+    this.streams = new FairPool(() -> capacityBeside(waitingCalls(), clientBytes.getAsLong()));
+    this.waitingCalls = new FairPool(() -> capacityBeside(streams, clientBytes.getAsLong()));
+    this.anonymousStreams = new FairPool(() -> clientBytes.getAsLong() / 32);
+  }
+
+  /// Streams and waiting calls each have a quarter of the memory, and share a third quarter.
+  private static long capacityBeside(FairPool other, long clientBytes) {
+    return Math.clamp(clientBytes * 3 / 4 - other.used(), clientBytes / 4, clientBytes / 2);
+  }
+
+  public FairPool streams() {
+    return streams;
+  }
+
+  public FairPool anonymousStreams() {
+    return anonymousStreams;
+  }
+
+  /// For Lock and Election calls that wait. It is separate so that waiters cannot crowd out the `Unlock` that they wait for.
+  public FairPool waitingCalls() {
+    return waitingCalls;
+  }
+
+  long used() {
+    return streams.used() + anonymousStreams.used() + waitingCalls.used();
+  }
+
+  /// Identifies the caller of a new call, and creates its empty slot.
+  ///
+  /// @param abort ends the call; runs on the connection's event loop
+  Slot open(
+      Channel channel, Function<AsciiString, @Nullable CharSequence> headers, Runnable abort) {
+    ClientConnection client = ClientConnection.of(channel);
+    CharSequence token = client.tokenIn(headers);
+    client.identify(token);
+    Slot slot = new Slot(channel, token, client.origin(), abort);
+    if (slot.anonymous) {
+      expiring.add(slot);
+    }
+    return slot;
+  }
+
+  /// Ends the anonymous calls that are too old.
+  void tick() {
+    long now = clock.nanoTime();
+    for (Slot slot : List.copyOf(expiring)) {
+      if (now - slot.openedNanos >= ANONYMOUS_LIFETIME.toNanos() && expiring.remove(slot)) {
+        slot.evict();
+      }
+    }
+  }
+
+  /// The memory of one call. Used on the connection's event loop.
+  final class Slot {
+    private final Channel channel;
+    private final @Nullable CharSequence token;
+    private final Runnable abort;
+    private final boolean anonymous;
+    private final long openedNanos;
+    private FairPool.Reservation reservation;
+    private long bytes;
+    private boolean closed;
+
+    private Slot(Channel channel, @Nullable CharSequence token, CallOrigin origin, Runnable abort) {
+      this.channel = channel;
+      this.token = token;
+      this.abort = abort;
+      this.anonymous = origin.holder().equals(Holder.ANONYMOUS);
+      this.openedNanos = anonymous ? clock.nanoTime() : 0;
+      this.reservation =
+          anonymous
+              ? anonymousStreams.open(origin.connection(), this::evict)
+              : streams.open(origin.holder(), this::evict);
+    }
+
+    boolean tryGrow(long more) {
+      boolean admitted = more == 0 || reservation.tryResize(bytes + more);
+      bytes += admitted ? more : 0;
+      return admitted;
+    }
+
+    void close() {
+      closed = true;
+      if (bytes > 0) {
+        reservation.release();
+      }
+      if (anonymous) {
+        expiring.remove(this);
+      }
+    }
+
+    private void evict() {
+      channel
+          .eventLoop()
+          .execute(() -> {
+            if (!closed && !(anonymous && tryMoveToUser())) {
+              abort.run();
+            }
+          });
+    }
+
+    /// Moves an anonymous call to its user's share, if it has a user by this time. The client may
+    /// have logged in, or this member may have applied the login that issued its token.
+    private boolean tryMoveToUser() {
+      ClientConnection client = ClientConnection.of(channel);
+      client.identify(token);
+      Holder holder = client.origin().holder();
+      if (holder.equals(Holder.ANONYMOUS)) {
+        return false;
+      }
+      reservation.release();
+      reservation = streams.open(holder, this::evict);
+      return reservation.tryResize(bytes);
+    }
+  }
+}

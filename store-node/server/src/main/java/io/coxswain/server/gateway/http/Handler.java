@@ -1,8 +1,0 @@
-package io.coxswain.server.gateway.http;
-
-/// Handles HTTP requests. It is called on the connection's event loop and may respond
-/// asynchronously.
-@FunctionalInterface
-public interface Handler {
-  void handle(Exchange exchange);
-}

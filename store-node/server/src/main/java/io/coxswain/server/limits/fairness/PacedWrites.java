@@ -1,0 +1,94 @@
+package io.coxswain.server.limits.fairness;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.pacing.Pacing;
+import io.coxswain.server.limits.pacing.Work;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Holds back the writes of users that have used up their allowance, before they reach the [WriteScheduler]. One user's flows keep their weights.
+/// Thread-safe, and never blocks.
+public final class PacedWrites {
+  private record Write(Flow flow, long cost, long sinceNanos, CompletableFuture<Void> allowed) {}
+
+  private final Pacing pacing;
+  private final Clock clock;
+
+  /// Changed only under the lock.
+  private final Map<Holder, WeightedQueue<Write>> queues = new ConcurrentHashMap<>();
+
+  /// The content of all queues, oldest first.
+  private final SequencedSet<Write> waiting = new LinkedHashSet<>();
+
+  public PacedWrites(Pacing pacing, Clock clock) {
+    this.pacing = pacing;
+    this.clock = clock;
+  }
+
+  /// Charges a write if it need not wait.
+  public boolean tryPass(Holder holder, long cost) {
+    if (pacing.mustWait(holder, Work.WRITE) || (!queues.isEmpty() && queues.containsKey(holder))) {
+      return false;
+    }
+    pacing.charge(holder, Work.WRITE, WriteCost.nanos(cost));
+    return true;
+  }
+
+  /// Completes, on any thread, when the write may proceed. Failing the result removes the write from its queue.
+  public synchronized CompletableFuture<Void> enqueue(Holder holder, Flow flow, long cost) {
+    Write write = new Write(flow, cost, clock.nanoTime(), new CompletableFuture<>());
+    WeightedQueue<Write> queue = queues.computeIfAbsent(holder, _ -> new WeightedQueue<>());
+    queue.add(flow, write, cost);
+    waiting.add(write);
+    var _ = write.allowed.whenComplete((_, _) -> remove(queue, write));
+    return write.allowed;
+  }
+
+  public synchronized int queueLength() {
+    return waiting.size();
+  }
+
+  /// Releases the writes that the allowances cover, and rejects those that have waited too long.
+  public void release() {
+    if (!queues.isEmpty()) {
+      takeAllowed().forEach(write -> write.allowed.complete(null));
+      overdue()
+          .forEach(write ->
+              write.allowed.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
+    }
+  }
+
+  private synchronized List<Write> takeAllowed() {
+    List<Write> allowed = new ArrayList<>();
+    queues.forEach((holder, queue) -> {
+      while (!pacing.mustWait(holder, Work.WRITE)) {
+        Write next = queue.poll();
+        if (next == null) {
+          queues.remove(holder);
+          return;
+        }
+        pacing.charge(holder, Work.WRITE, WriteCost.nanos(next.cost));
+        allowed.add(next);
+      }
+    });
+    return allowed;
+  }
+
+  private synchronized List<Write> overdue() {
+    long earliest = clock.nanoTime() - WriteScheduler.WAIT_MAX.toNanos();
+    return waiting.stream().takeWhile(write -> write.sinceNanos - earliest <= 0).toList();
+  }
+
+  private synchronized void remove(WeightedQueue<Write> queue, Write write) {
+    waiting.remove(write);
+    queue.remove(write.flow, write);
+  }
+}

@@ -1,0 +1,116 @@
+package io.coxswain.server.limits.fairness;
+
+import io.coxswain.server.base.world.Clock;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// Limits the work that is proposed but not yet applied, in units of [WriteCost]. Not thread-safe.
+///
+/// A fixed window would either throttle a cluster with long round trips or let a queue build up in
+/// the Raft log of a slow one. The window therefore adapts in rounds. It grows while write latency
+/// stays near the baseline, which is the latency at the smallest window, and shrinks otherwise.
+///
+/// The baseline is measured in short probes. All members probe at the same wall-clock times.
+/// Otherwise each would mistake the others' queuing delay for network latency, and all windows
+/// would keep growing. Clock skew thus only raises latency under overload.
+final class ProposalWindow {
+  static final long MIN = 8 * WriteCost.REQUEST;
+
+  /// The latency may exceed the baseline by this factor and [#SLACK_NANOS].
+  private static final double TOLERANCE = 1.5;
+
+  private static final long SLACK_NANOS = Duration.ofMillis(1).toNanos();
+  private static final long ROUND_NANOS_MIN = Duration.ofMillis(20).toNanos();
+
+  /// A probe takes two rounds, because the first may still queue behind other members' writes.
+  private static final int PROBE_ROUNDS = 2;
+
+  /// The period of probes is this many rounds, rounded down to a power of two of milliseconds, so that different periods still coincide.
+  private static final int PERIOD_ROUNDS = 64;
+
+  /// After a round that did not fill the window, it leaves room for a burst of one write per this
+  /// much baseline latency.
+  private static final long BURST_NANOS_PER_WRITE = Duration.ofMillis(1).toNanos();
+
+  private final Clock clock;
+  private final long max;
+  private long size = MIN;
+  private double baselineNanos;
+  private int probeRoundsLeft = PROBE_ROUNDS;
+  private long lastWallMillis;
+
+  private long roundStartNanos;
+  private long latencySumNanos;
+  private int samples;
+
+  /// The most work that a write of this round found in flight.
+  private long mostAhead;
+
+  private boolean wasFull;
+
+  ProposalWindow(long max, Clock clock) {
+    this.clock = clock;
+    this.max = Math.max(max, MIN);
+    this.roundStartNanos = clock.nanoTime();
+  }
+
+  long size() {
+    return isProbing() ? MIN : size;
+  }
+
+  private boolean isProbing() {
+    return probeRoundsLeft > 0;
+  }
+
+  /// @param ahead the work in flight without this write
+  void onProposed(long ahead, long cost) {
+    mostAhead = Math.max(mostAhead, ahead);
+    wasFull |= ahead + cost >= size();
+  }
+
+  void onApplied(long proposedNanos, long nowNanos) {
+    if (proposedNanos - roundStartNanos < 0) {
+      return; // It was proposed under the previous size.
+    }
+    latencySumNanos += nowNanos - proposedNanos;
+    samples++;
+    if (nowNanos - roundStartNanos >= ROUND_NANOS_MIN) {
+      endRound(Math.max(1, (double) latencySumNanos / samples));
+      roundStartNanos = nowNanos;
+      latencySumNanos = 0;
+      samples = 0;
+      mostAhead = 0;
+      wasFull = false;
+    }
+  }
+
+  private void endRound(double latencyNanos) {
+    long wallMillis = clock.wallMillis();
+    if (isProbing()) {
+      boolean first = probeRoundsLeft == PROBE_ROUNDS;
+      baselineNanos = first ? latencyNanos : Math.min(baselineNanos, latencyNanos);
+      probeRoundsLeft--;
+    } else {
+      baselineNanos = Math.min(baselineNanos, (baselineNanos + latencyNanos) / 2);
+      resize(latencyNanos);
+      long roundMillis =
+          TimeUnit.NANOSECONDS.toMillis(Math.max((long) baselineNanos, ROUND_NANOS_MIN));
+      long period = Long.highestOneBit(PERIOD_ROUNDS * roundMillis);
+      if (wallMillis / period != lastWallMillis / period) {
+        probeRoundsLeft = PROBE_ROUNDS;
+      }
+    }
+    lastWallMillis = wallMillis;
+  }
+
+  private void resize(double latencyNanos) {
+    double next;
+    if (wasFull) {
+      next = size * Math.clamp((baselineNanos * TOLERANCE + SLACK_NANOS) / latencyNanos, 0.5, 2);
+    } else {
+      double burst = MIN + WriteCost.REQUEST * baselineNanos / BURST_NANOS_PER_WRITE;
+      next = Math.max((double) Math.min(size, 2 * mostAhead), burst);
+    }
+    size = Math.clamp((long) next, MIN, max);
+  }
+}

@@ -1,0 +1,94 @@
+package io.coxswain.server.limits.fairness;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SequencedMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Start-time fair queuing. Each flow has a virtual time, which advances by cost over weight whenever it is served, and the flow with the
+/// earliest time is next. A flow that was idle starts at the current time, so it is served soon but has saved nothing up. Not thread-safe.
+final class WeightedQueue<T> {
+  private final Comparator<FlowState> earliestFirst =
+      Comparator.<FlowState>comparingDouble(state -> state.time)
+          .thenComparingLong(state -> state.number);
+
+  private final Map<Flow, FlowState> flows = new HashMap<>();
+  private final NavigableSet<FlowState> backlogged = new TreeSet<>(earliestFirst);
+
+  /// Flows without requests, which are remembered until the current time has reached theirs.
+  private final NavigableSet<FlowState> idle = new TreeSet<>(earliestFirst);
+
+  private double now;
+  private long created;
+
+  private final class FlowState {
+    private final Flow flow;
+    private final long number = created++;
+    private final SequencedMap<T, Long> costs = new LinkedHashMap<>();
+    private double time = now;
+
+    FlowState(Flow flow) {
+      this.flow = flow;
+    }
+  }
+
+  void add(Flow flow, T request, long cost) {
+    FlowState state = flows.computeIfAbsent(flow, FlowState::new);
+    if (state.costs.isEmpty()) {
+      idle.remove(state);
+      backlogged.add(state);
+    }
+    state.costs.put(request, cost);
+  }
+
+  /// Charges a request that skips the queue, if its flow has nothing waiting and has not used more than its share.
+  boolean tryBypass(Flow flow, long cost) {
+    if (flows.containsKey(flow)) {
+      return false;
+    }
+    charge(flows.computeIfAbsent(flow, FlowState::new), cost);
+    return true;
+  }
+
+  /// Removes a waiting request without charging its flow.
+  void remove(Flow flow, T request) {
+    FlowState state = flows.get(flow);
+    if (state != null && state.costs.remove(request) != null && state.costs.isEmpty()) {
+      backlogged.remove(state);
+      idle.add(state);
+      forgetIdleFlows();
+    }
+  }
+
+  /// Removes and returns the next request. If there is none, returns null and resets all flows'
+  /// past usage, because there is spare capacity.
+  @Nullable T poll() {
+    FlowState next = backlogged.pollFirst();
+    if (next == null) {
+      flows.clear();
+      idle.clear();
+      now = 0;
+      return null;
+    }
+    now = next.time;
+    Map.Entry<T, Long> first = next.costs.pollFirstEntry();
+    charge(next, first.getValue());
+    forgetIdleFlows();
+    return first.getKey();
+  }
+
+  private void charge(FlowState state, long cost) {
+    state.time += (double) cost / state.flow.weight();
+    (state.costs.isEmpty() ? idle : backlogged).add(state);
+  }
+
+  private void forgetIdleFlows() {
+    while (!idle.isEmpty() && idle.first().time <= now) {
+      flows.remove(idle.removeFirst().flow);
+    }
+  }
+}

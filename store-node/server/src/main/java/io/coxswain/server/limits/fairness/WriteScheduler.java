@@ -1,0 +1,212 @@
+package io.coxswain.server.limits.fairness;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.world.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Decides when each write of this member's clients is proposed. Thread-safe, and never blocks.
+///
+/// The queue needs no bound of its own, because every waiting write is an open call, which the gateway accounts for.
+public final class WriteScheduler {
+  /// etcd's Go client does not retry `too many requests`, so a write waits this long before it is rejected.
+  static final Duration WAIT_MAX = Duration.ofSeconds(10);
+
+  /// Three members at this window stay below the 5000 unapplied entries at which a member rejects every write.
+  private static final long WINDOW_MAX = 1536 * WriteCost.REQUEST;
+
+  private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
+
+  private final Clock clock;
+  private final BooleanSupplier adaptive;
+  private final ProposalWindow window;
+  private final WeightedQueue<Ticket> queue = new WeightedQueue<>();
+
+  /// The content of the queue, oldest first.
+  private final SequencedMap<Ticket, Flow> waiting = new LinkedHashMap<>();
+
+  private final AtomicLong inFlight = new AtomicLong();
+
+  /// While false, writes enter and leave the fixed window without the lock. To avoid a lost wakeup,
+  /// it is set before a write checks for capacity, and read after a write frees capacity.
+  private volatile boolean contended;
+
+  /// The cost of the writes in flight that bypassed the window. Bypassing saves a quiet flow from
+  /// waiting for another flow's writes to be applied.
+  private long bypassing;
+
+  private long lastAppliedNanos;
+
+  private enum State {
+    WAITING,
+    IN_FIXED_WINDOW,
+    IN_ADAPTIVE_WINDOW,
+    BYPASSING,
+    ENDED
+  }
+
+  /// @param adaptive whether the window follows the latency, which costs throughput. Otherwise it has its largest size.
+  public WriteScheduler(Clock clock, BooleanSupplier adaptive) {
+    this.clock = clock;
+    this.adaptive = adaptive;
+    this.lastAppliedNanos = clock.nanoTime();
+    this.window = new ProposalWindow(WINDOW_MAX, clock);
+  }
+
+  /// One write's place in the queue, and then in the window.
+  public final class Ticket {
+    private final long cost;
+    private CompletableFuture<Void> admitted = AT_ONCE;
+    private State state = State.WAITING;
+    private long sinceNanos;
+
+    private Ticket(long cost) {
+      this.cost = cost;
+    }
+
+    /// Completes, on any thread, when the write may be proposed. [#release] must follow, unless it fails.
+    public CompletableFuture<Void> admitted() {
+      return admitted;
+    }
+
+    /// Leaves the queue. A write that was admitted keeps its place, because it is applied whether or not its client waits.
+    public void cancel() {
+      if (leaveQueue(this)) {
+        admitted.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+      }
+    }
+
+    /// @param applied whether the write has succeeded. A failure may be immediate or a timeout, so it says nothing about the latency.
+    public void release(boolean applied) {
+      if (state == State.IN_FIXED_WINDOW && !contended) {
+        state = State.ENDED;
+        inFlight.addAndGet(-cost);
+        if (contended) {
+          admitWaiting().forEach(next -> next.admitted.complete(null));
+        }
+        return;
+      }
+      leaveWindow(this, applied).forEach(next -> next.admitted.complete(null));
+    }
+  }
+
+  /// @param flow called only if the window is full
+  public Ticket submit(Supplier<Flow> flow, long cost) {
+    Ticket ticket = new Ticket(cost);
+    boolean adapting = adaptive.getAsBoolean();
+    if (!adapting && !contended && hasRoom(false)) {
+      admit(ticket, false);
+      return ticket;
+    }
+    return admitOrQueue(ticket, flow, adapting);
+  }
+
+  private synchronized Ticket admitOrQueue(Ticket ticket, Supplier<Flow> flow, boolean adapting) {
+    long cost = ticket.cost;
+    contended = true;
+    if (waiting.isEmpty() && hasRoom(adapting)) {
+      admit(ticket, adapting);
+      return ticket;
+    }
+    Flow own = flow.get();
+    if (bypassing + cost <= ProposalWindow.MIN && queue.tryBypass(own, cost)) {
+      ticket.state = State.BYPASSING;
+      bypassing += cost;
+    } else {
+      ticket.admitted = new CompletableFuture<>();
+      ticket.sinceNanos = clock.nanoTime();
+      queue.add(own, ticket, cost);
+      waiting.put(ticket, own);
+    }
+    return ticket;
+  }
+
+  public synchronized int queueLength() {
+    return waiting.size();
+  }
+
+  /// How long the oldest write has been in the queue, or 0 if it is empty.
+  public synchronized long oldestNanos() {
+    return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.firstEntry().getKey().sinceNanos;
+  }
+
+  /// Rejects the writes that have waited too long. Call it several times a second.
+  public void tick() {
+    List<Ticket> late;
+    WireError error;
+    synchronized (this) {
+      long earliest = clock.nanoTime() - WAIT_MAX.toNanos();
+      late = waiting.keySet().stream().takeWhile(each -> each.sinceNanos - earliest <= 0).toList();
+      late.forEach(this::leaveQueue);
+      // A cluster that applies nothing is unavailable, not overloaded.
+      error = lastAppliedNanos - earliest > 0 ? WireError.TOO_MANY_REQUESTS : WireError.TIMEOUT;
+    }
+    late.forEach(each -> each.admitted.completeExceptionally(new RequestFailed(error)));
+  }
+
+  private boolean hasRoom(boolean adapting) {
+    return inFlight.get() < (adapting ? window.size() : WINDOW_MAX);
+  }
+
+  private void admit(Ticket ticket, boolean adapting) {
+    ticket.state = adapting ? State.IN_ADAPTIVE_WINDOW : State.IN_FIXED_WINDOW;
+    if (adapting) {
+      ticket.sinceNanos = clock.nanoTime();
+      window.onProposed(inFlight.get(), ticket.cost);
+    }
+    inFlight.addAndGet(ticket.cost);
+  }
+
+  private synchronized boolean leaveQueue(Ticket ticket) {
+    Flow flow = waiting.remove(ticket);
+    if (flow == null) {
+      return false;
+    }
+    queue.remove(flow, ticket);
+    ticket.state = State.ENDED;
+    return true;
+  }
+
+  /// Frees the ticket's capacity, and returns the waiting writes that are admitted as a result.
+  private synchronized List<Ticket> leaveWindow(Ticket ticket, boolean applied) {
+    switch (ticket.state) {
+      case BYPASSING -> bypassing -= ticket.cost;
+      case IN_FIXED_WINDOW, IN_ADAPTIVE_WINDOW -> inFlight.addAndGet(-ticket.cost);
+      case WAITING, ENDED -> {
+        return List.of();
+      }
+    }
+    if (applied) {
+      lastAppliedNanos = clock.nanoTime();
+      if (ticket.state == State.IN_ADAPTIVE_WINDOW) {
+        window.onApplied(ticket.sinceNanos, lastAppliedNanos);
+      }
+    }
+    ticket.state = State.ENDED;
+    return admitWaiting();
+  }
+
+  private synchronized List<Ticket> admitWaiting() {
+    boolean adapting = adaptive.getAsBoolean();
+    List<Ticket> admitted = new ArrayList<>();
+    while (hasRoom(adapting)) {
+      Ticket next = queue.poll();
+      if (next == null) {
+        contended = false;
+        break;
+      }
+      waiting.remove(next);
+      admit(next, adapting);
+      admitted.add(next);
+    }
+    return admitted;
+  }
+}

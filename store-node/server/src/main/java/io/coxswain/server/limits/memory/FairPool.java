@@ -1,0 +1,114 @@
+package io.coxswain.server.limits.memory;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.function.LongSupplier;
+
+/// A bounded pool with max-min fair shares. Thread-safe.
+///
+/// One holder may use all of it. When it is full, a request evicts the newest reservations of the largest holder, provided that this holder has
+/// more than the requester would have. Otherwise the request is rejected. So a holder within an equal share is neither rejected nor evicted.
+public final class FairPool {
+  private final LongSupplier capacity;
+  private final Holdings<Reservation> holdings = new Holdings<>();
+  private long rejected;
+
+  /// The total of the holdings, for readers without the lock.
+  private volatile long used;
+
+  /// @param capacity may change. A pool above its capacity does not grow.
+  public FairPool(LongSupplier capacity) {
+    this.capacity = capacity;
+  }
+
+  /// Creates a reservation of size 0.
+  ///
+  /// @param evict frees the resource. It runs at most once, on the thread of the request that displaces it, outside the pool's lock.
+  public Reservation open(Holder holder, Runnable evict) {
+    return new Reservation(holder, evict);
+  }
+
+  public long capacity() {
+    return capacity.getAsLong();
+  }
+
+  public long used() {
+    return used;
+  }
+
+  /// The number of rejected requests and evicted reservations.
+  public synchronized long rejected() {
+    return rejected;
+  }
+
+  /// A part of the pool.
+  public final class Reservation {
+    private final Holder holder;
+    private final Runnable evict;
+    private long size;
+    private boolean released;
+
+    private Reservation(Holder holder, Runnable evict) {
+      this.holder = holder;
+      this.evict = evict;
+    }
+
+    /// Changes the size, and evicts others if necessary.
+    ///
+    /// @return false, and nothing changes, if the request is rejected or this reservation was released or evicted
+    public boolean tryResize(long wanted) {
+      long limit = capacity();
+      List<Reservation> evicted = List.of();
+      synchronized (FairPool.this) {
+        if (released) {
+          return false;
+        }
+        long growth = wanted - size;
+        long missing = Math.min(growth, holdings.total() + growth - limit);
+        if (missing > 0) {
+          evicted = reclaimFromLargest(missing, holdings.heldBy(holder) + growth);
+          rejected += Math.max(1, evicted.size());
+          if (evicted.isEmpty()) {
+            return false;
+          }
+        }
+        size = wanted;
+        holdings.set(holder, this, size);
+        used = holdings.total();
+      }
+      evicted.forEach(each -> each.evict.run());
+      return true;
+    }
+
+    /// Returns the reservation to the pool. Idempotent.
+    public void release() {
+      synchronized (FairPool.this) {
+        released = true;
+        size = 0;
+        holdings.set(holder, this, 0);
+        used = holdings.total();
+      }
+    }
+  }
+
+  /// Releases the newest reservations of holders that have more than `level`, until `missing` is
+  /// freed. Releases nothing if they cannot cover it.
+  private List<Reservation> reclaimFromLargest(long missing, long level) {
+    List<Reservation> taken = new ArrayList<>();
+    long freed = 0;
+    while (freed < missing) {
+      SequencedSet<Reservation> largest = holdings.itemsOfLargestAbove(level);
+      if (largest.isEmpty()) {
+        taken.reversed().forEach(each -> holdings.set(each.holder, each, each.size));
+        return List.of();
+      }
+      Reservation newest = largest.getLast();
+      holdings.set(newest.holder, newest, 0);
+      freed += newest.size;
+      taken.add(newest);
+    }
+    taken.forEach(Reservation::release);
+    return taken;
+  }
+}

@@ -1,0 +1,150 @@
+package io.coxswain.server.limits.pacing;
+
+import java.util.EnumMap;
+import java.util.Map;
+
+/// The recent work of one tenant or user, and a token bucket of CPU time for each kind of [Work]. Guarded by its [Pacer].
+final class Account {
+  /// The time constant of the moving average.
+  private static final double AVERAGE_NANOS = 500e6;
+
+  /// An account is active for this long after its last work. That covers a client that renews a Kubernetes Lease every 10 s.
+  private static final long ACTIVE_NANOS = 15_000_000_000L;
+
+  /// An account is heavy for this long after it last had to wait.
+  private static final long HEAVY_NANOS = 2_000_000_000L;
+
+  /// Bounds the wait after one long task.
+  private static final long DEBT_NANOS_MAX = 100_000_000;
+
+  private static final class Bucket {
+    private long balanceNanos;
+    private long roundNanos;
+
+    // Both are shares of one CPU.
+    private double allowance;
+    private double lastRound;
+  }
+
+  private final Map<Work, Bucket> buckets = new EnumMap<>(Work.class);
+  private final int weight;
+  private final boolean tenant;
+  private long roundNanos;
+  private long idleNanos;
+  private long heavyForNanos;
+  private double load;
+  private boolean paced;
+
+  Account(int weight, boolean tenant) {
+    this.weight = weight;
+    this.tenant = tenant;
+  }
+
+  int weight() {
+    return weight;
+  }
+
+  boolean isTenant() {
+    return tenant;
+  }
+
+  /// Returns the moving average of the account's CPU use, as a fraction of one CPU.
+  double load() {
+    return load;
+  }
+
+  double loadPerWeight() {
+    return load / weight;
+  }
+
+  /// The largest share of one CPU that one kind of work took in the last round.
+  double largestShare() {
+    return buckets.values().stream().mapToDouble(bucket -> bucket.lastRound).max().orElse(0);
+  }
+
+  /// The share of one CPU that this kind of work took in the last round, divided by the weight.
+  double sharePerWeight(Work work) {
+    return bucket(work).lastRound / weight;
+  }
+
+  boolean isIdle() {
+    return idleNanos > ACTIVE_NANOS;
+  }
+
+  boolean isHeavy() {
+    return heavyForNanos > 0;
+  }
+
+  void markHeavy() {
+    heavyForNanos = HEAVY_NANOS;
+  }
+
+  /// @param perWeight the allowance for each kind of work, as a share of one CPU
+  void pace(Map<Work, Double> perWeight) {
+    perWeight.forEach((work, share) -> {
+      bucket(work).allowance = share * weight;
+      if (!paced) {
+        bucket(work).balanceNanos = burstNanos(work);
+      }
+    });
+    paced = true;
+  }
+
+  void stopPacing() {
+    paced = false;
+  }
+
+  /// Whether the account is paced and out of tokens. Waiting also keeps it active and heavy,
+  /// because pacing lowers the measured load of a user who is still flooding.
+  boolean mustWait(Work work) {
+    boolean waits = paced && bucket(work).balanceNanos < 0;
+    if (waits) {
+      idleNanos = 0;
+      markHeavy();
+    }
+    return waits;
+  }
+
+  /// Counts work that cannot be deferred.
+  void addLoad(long nanos) {
+    roundNanos += nanos;
+    idleNanos = 0;
+  }
+
+  void charge(Work work, long nanos) {
+    addLoad(nanos);
+    Bucket bucket = bucket(work);
+    bucket.roundNanos += nanos;
+    bucket.balanceNanos = Math.max(-DEBT_NANOS_MAX, bucket.balanceNanos - nanos);
+  }
+
+  void refill(long elapsedNanos) {
+
+    buckets.forEach((work, bucket) ->
+        bucket.balanceNanos =
+            Math.min(
+                burstNanos(work), bucket.balanceNanos + (long) (bucket.allowance * elapsedNanos)));
+  }
+
+  void endRound(long elapsedNanos) {
+    load += ((double) roundNanos / elapsedNanos - load) * Math.min(1, elapsedNanos / AVERAGE_NANOS);
+    roundNanos = 0;
+    idleNanos += elapsedNanos;
+    heavyForNanos = Math.max(0, heavyForNanos - elapsedNanos);
+    for (Bucket bucket : buckets.values()) {
+      bucket.lastRound = (double) bucket.roundNanos / elapsedNanos;
+      bucket.roundNanos = 0;
+    }
+  }
+
+  /// Returns the bucket's capacity: the allowance for the time until deferred work runs again, with
+  /// slack for a late timer.
+  private long burstNanos(Work work) {
+    long interval = work == Work.WRITE ? Pacing.WRITE_BATCH_NANOS : Pacing.RETRY_NANOS;
+    return (long) (bucket(work).allowance * (interval + Pacing.RETRY_NANOS));
+  }
+
+  private Bucket bucket(Work work) {
+    return buckets.computeIfAbsent(work, _ -> new Bucket());
+  }
+}

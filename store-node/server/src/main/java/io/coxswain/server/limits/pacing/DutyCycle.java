@@ -1,0 +1,64 @@
+package io.coxswain.server.limits.pacing;
+
+/// The fraction of one CPU that a paced user may spend on each kind of work. It falls quickly while
+/// the member's scheduling delay is above the target, and otherwise rises until it limits nothing.
+/// Not thread-safe.
+final class DutyCycle {
+  /// The delay may have another cause, such as a busy host, so paced work never stops.
+  static final double MIN = 0.01;
+
+  private static final double MAX = 64;
+
+  /// The target for the mean scheduling delay. It is low because a write incurs the delay at each
+  /// of its more than ten thread handoffs.
+  private static final double TARGET_NANOS = 300_000;
+
+  /// A round's smallest delay, up to this limit, is attributed to timer resolution and subtracted.
+  private static final long RESOLUTION_NANOS_MAX = 1_000_000;
+
+  /// Growth continues until a round misses the target, so it must be slow to keep such rounds rare.
+  /// The share doubles in about 35 rounds.
+  private static final double GROWTH = 1.02;
+
+  private static final double STRONGEST_CUT = 0.25;
+  private static final double MILDEST_CUT = 0.8;
+
+  private double share = MAX;
+  private long delaySumNanos;
+  private long resolutionNanos = RESOLUTION_NANOS_MAX;
+  private int samples;
+
+  double share() {
+    return share;
+  }
+
+  void sample(long delayNanos) {
+    delaySumNanos += delayNanos;
+    resolutionNanos = Math.min(resolutionNanos, delayNanos);
+    samples++;
+  }
+
+  /// Ends a round of at least one sample.
+  ///
+  /// @param used the largest share that a paced user took. A cut starts from there, because an unused allowance has no effect.
+  void adapt(double used) {
+    double delay = (double) delaySumNanos / samples - resolutionNanos;
+    double next =
+        delay > TARGET_NANOS
+            ? Math.min(share, used) * Math.clamp(TARGET_NANOS / delay, STRONGEST_CUT, MILDEST_CUT)
+            : share * GROWTH;
+    startRound(Math.clamp(next, MIN, MAX));
+  }
+
+  /// Ends a round in which nobody was paced.
+  void reset() {
+    startRound(MAX);
+  }
+
+  private void startRound(double next) {
+    share = next;
+    delaySumNanos = 0;
+    resolutionNanos = RESOLUTION_NANOS_MAX;
+    samples = 0;
+  }
+}

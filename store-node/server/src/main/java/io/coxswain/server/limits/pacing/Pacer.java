@@ -1,0 +1,205 @@
+package io.coxswain.server.limits.pacing;
+
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantMode;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.tenant.TenantMeters;
+import io.coxswain.server.limits.tenant.Tenants;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Limits heavy users to the [DutyCycle] for as long as a quiet tenant is active. Thread-safe.
+///
+/// The users of an enforced tenant share an account. Every other user has its own, and anonymous clients have one together. Only a tenant counts
+/// as quiet, so the operator's polling slows nobody down.
+public final class Pacer implements Pacing {
+  private static final long SAMPLE_NANOS = 5_000_000;
+  private static final long ROUND_NANOS = 100_000_000;
+  private static final long DISABLED_NANOS = 1_000_000_000;
+
+  /// A heavy account takes at least this share of one CPU, and [#HEAVY_RATIO] times as much per weight as some tenant.
+  private static final double HEAVY_LOAD = 0.06;
+
+  private static final double HEAVY_RATIO = 3;
+
+  /// The estimated cost of replicating and applying a write.
+  private static final long APPLY_NANOS = 100_000;
+
+  private final Clock clock;
+  private final Supplier<Tenants> currentTenants;
+  private final TenantMeters meters;
+
+  // These flags let callers skip the lock while pacing is off.
+  private volatile boolean enabled;
+  private volatile boolean shared;
+  private volatile boolean pacing;
+
+  /// By tenant name or by holder.
+  private final Map<Object, Account> accounts = new HashMap<>();
+
+  private final DutyCycle duty = new DutyCycle();
+  private Tenants tenants = Tenants.NONE;
+  private long tickNanos;
+  private long roundStartNanos;
+
+  /// @param meters counts applied writes, which reveal tenants that are active through other
+  ///     members
+  public Pacer(Clock clock, Supplier<Tenants> tenants, TenantMeters meters) {
+    this.clock = clock;
+    this.currentTenants = tenants;
+    this.meters = meters;
+    this.tickNanos = clock.nanoTime();
+    this.roundStartNanos = tickNanos;
+  }
+
+  @Override
+  public boolean isShared() {
+    return shared;
+  }
+
+  @Override
+  public boolean isPacing() {
+    return pacing;
+  }
+
+  @Override
+  public boolean mustWait(Holder holder, Work work) {
+    return pacing && isOverdrawn(holder, work);
+  }
+
+  @Override
+  public void charge(Holder holder, Work work, long nanos) {
+    if (enabled && (holder.isUser() || holder.equals(Holder.ANONYMOUS))) {
+      synchronized (this) {
+        accountOf(holder).charge(work, nanos);
+      }
+    }
+  }
+
+  @Override
+  public void run(Holder holder, Work work, Runnable task) {
+    boolean timed = shared; // Reading the CPU time is a system call.
+    long start = timed ? clock.threadCpuNanos() : 0;
+    task.run();
+    charge(holder, work, timed ? clock.threadCpuNanos() - start : 0);
+  }
+
+  /// The duty cycle, or 0 if nobody is paced.
+  public synchronized double dutyCycle() {
+    return pacing ? duty.share() : 0;
+  }
+
+  /// Refills the allowances and adapts them.
+  ///
+  /// @param delayNanos how much later than requested this call is
+  /// @return the time until the next call
+  public synchronized long tick(long delayNanos) {
+    long now = clock.nanoTime();
+    duty.sample(delayNanos);
+    accounts.values().forEach(account -> account.refill(now - tickNanos));
+    tickNanos = now;
+    if (now - roundStartNanos >= ROUND_NANOS) {
+      endRound(now - roundStartNanos);
+      roundStartNanos = now;
+    }
+    if (pacing) {
+      return SAMPLE_NANOS;
+    }
+    return enabled ? ROUND_NANOS : DISABLED_NANOS;
+  }
+
+  private void endRound(long elapsedNanos) {
+    Tenants current = currentTenants.get();
+    if (!current.equals(tenants)) {
+      tenants = current;
+      enabled =
+          current.all().stream().anyMatch(each -> isEnforced(each) && each.getUsersCount() > 0);
+      accounts.clear();
+    }
+    meters.drainWrites(
+        (user, writes) -> accountOf(Holder.user(user)).addLoad(writes * APPLY_NANOS));
+    accounts.values().forEach(account -> account.endRound(elapsedNanos));
+    accounts.values().removeIf(Account::isIdle);
+    markHeavyAccounts();
+    setAllowances();
+  }
+
+  private void markHeavyAccounts() {
+    double lightest = Double.POSITIVE_INFINITY;
+    for (Account account : accounts.values()) {
+      // The load of a paced tenant is low because it is paced.
+      if (account.isTenant() && !account.isHeavy()) {
+        lightest = Math.min(lightest, account.loadPerWeight());
+      }
+    }
+    shared = accounts.size() > 1 && accounts.values().stream().anyMatch(Account::isTenant);
+    for (Account account : accounts.values()) {
+      if (account.load() > HEAVY_LOAD && account.loadPerWeight() > HEAVY_RATIO * lightest) {
+        account.markHeavy();
+      }
+    }
+  }
+
+  private void setAllowances() {
+    List<Account> heavy = accounts.values().stream().filter(Account::isHeavy).toList();
+    List<Account> quiet =
+        accounts.values().stream().filter(each -> each.isTenant() && !each.isHeavy()).toList();
+    pacing = !heavy.isEmpty() && !quiet.isEmpty();
+    accounts.values().stream()
+        .filter(each -> !pacing || !each.isHeavy())
+        .forEach(Account::stopPacing);
+    if (!pacing) {
+      duty.reset();
+      return;
+    }
+    int leastWeight =
+        Stream.concat(heavy.stream(), quiet.stream()).mapToInt(Account::weight).min().orElseThrow();
+    duty.adapt(largest(heavy, each -> each.largestShare() / each.weight()) * leastWeight);
+    Map<Work, Double> perWeight = new EnumMap<>(Work.class);
+    for (Work work : Work.values()) {
+      double ofQuiet = largest(quiet, each -> floorPerWeight(each, work));
+      perWeight.put(work, Math.max(duty.share() / leastWeight, ofQuiet));
+    }
+    heavy.forEach(account -> account.pace(perWeight));
+  }
+
+  /// Returns the minimum allowance: a paced user never gets less of a kind of work than the quiet
+  /// tenant uses. If that tenant is busy too, its total load is the minimum.
+  private static double floorPerWeight(Account quiet, Work work) {
+    return quiet.load() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
+  }
+
+  private static double largest(List<Account> some, ToDoubleFunction<Account> figure) {
+    return some.stream().mapToDouble(figure).max().orElseThrow();
+  }
+
+  private synchronized boolean isOverdrawn(Holder holder, Work work) {
+    Tenant tenant = tenantOf(holder);
+    Account account = accounts.get(tenant == null ? holder : tenant.getName());
+    return account != null && account.mustWait(work);
+  }
+
+  private Account accountOf(Holder holder) {
+    Tenant tenant = tenantOf(holder);
+    return tenant == null
+        ? accounts.computeIfAbsent(holder, _ -> new Account(1, false))
+        : accounts.computeIfAbsent(tenant.getName(), _ -> new Account(tenant.getWeight(), true));
+  }
+
+  private @Nullable Tenant tenantOf(Holder holder) {
+    return holder.isUser()
+        ? tenants.ofUser(holder.name()).filter(Pacer::isEnforced).orElse(null)
+        : null;
+  }
+
+  private static boolean isEnforced(Tenant tenant) {
+    return tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE;
+  }
+}

@@ -1,0 +1,28 @@
+package io.coxswain.server.limits.tenant;
+
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantMode;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/// A limit that a request would exceed.
+public record TenantExcess(Tenant tenant, TenantResource resource) {
+  /// The limit that one more lease of a user would exceed, if any.
+  ///
+  /// @param leases the number of leases that a tenant has
+  public static List<TenantExcess> ofLease(
+      Tenants tenants, String user, ToLongFunction<Tenant> leases) {
+    return tenants
+        .ofUser(user)
+        .filter(tenant -> TenantResource.LEASES.exceeds(tenant, leases.applyAsLong(tenant) + 1))
+        .map(tenant -> List.of(new TenantExcess(tenant, TenantResource.LEASES)))
+        .orElse(List.of());
+  }
+
+  /// Whether a request that exceeds these limits must be rejected.
+  public static boolean anyEnforced(List<TenantExcess> excesses) {
+    return !excesses.isEmpty()
+        && excesses.stream()
+            .anyMatch(excess -> excess.tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE);
+  }
+}

@@ -1,0 +1,83 @@
+package io.coxswain.server.limits.tenant;
+
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantMode;
+import io.coxswain.api.admin.TenantUsage;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
+
+/// The counts that are local to one member: open watchers, applied writes, and requests that exceeded a limit. Thread-safe.
+public final class TenantMeters {
+  private final Map<Series, Long> exceeded = new ConcurrentHashMap<>();
+
+  /// By user, so that a new tenant is charged for the watchers that are already open.
+  private final Map<String, Long> watchers = new ConcurrentHashMap<>();
+
+  private final Map<String, Long> writes = new ConcurrentHashMap<>();
+
+  private record Series(String tenant, TenantResource resource, TenantMode mode) {}
+
+  /// Counts a new watcher, unless an enforced limit forbids it.
+  ///
+  /// @return true if it may be created; the caller must then call [#closeWatcher] exactly once
+  public synchronized boolean tryOpenWatcher(Tenants tenants, String user) {
+    Tenant tenant = tenants.ofUser(user).orElse(null);
+    if (tenant != null && TenantResource.WATCHERS.exceeds(tenant, watchersOf(tenant) + 1)) {
+      countExceeded(new TenantExcess(tenant, TenantResource.WATCHERS));
+      if (tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE) {
+        return false;
+      }
+    }
+    watchers.merge(user, 1L, Long::sum);
+    return true;
+  }
+
+  public void closeWatcher(String user) {
+    watchers.computeIfPresent(user, (_, open) -> open == 1 ? null : open - 1);
+  }
+
+  public long watchersOf(Tenant tenant) {
+    return tenant.getUsersList().stream().mapToLong(user -> watchers.getOrDefault(user, 0L)).sum();
+  }
+
+  /// Counts a request that was rejected, or that would have been if the tenant were not in observe mode.
+  public void countExceeded(TenantExcess excess) {
+    Tenant tenant = excess.tenant();
+    exceeded.merge(
+        new Series(tenant.getName(), excess.resource(), tenant.getMode()), 1L, Long::sum);
+  }
+
+  /// An amount in use, together with the counts of requests that exceeded its limit.
+  public TenantUsage usage(Tenant tenant, TenantResource resource, long used) {
+    return TenantUsage.newBuilder()
+        .setUsed(used)
+        .setRejected(count(tenant, resource, TenantMode.TENANT_MODE_ENFORCE))
+        .setWouldReject(count(tenant, resource, TenantMode.TENANT_MODE_OBSERVE))
+        .build();
+  }
+
+  private long count(Tenant tenant, TenantResource resource, TenantMode mode) {
+    return exceeded.getOrDefault(new Series(tenant.getName(), resource, mode), 0L);
+  }
+
+  /// Counts an applied write, whichever member proposed it, if its user belongs to a tenant.
+  public void countWrite(Tenants tenants, String user) {
+    if (tenants.ofUser(user).isPresent()) {
+      writes.merge(user, 1L, Long::sum);
+    }
+  }
+
+  /// Reports and resets each user's write count. Only one consumer may call it.
+  public void drainWrites(ObjLongConsumer<String> report) {
+    writes
+        .keySet()
+        .forEach(user -> report.accept(user, Objects.requireNonNull(writes.remove(user))));
+  }
+
+  /// Drops the counts of deleted tenants.
+  public void retain(Tenants tenants) {
+    exceeded.keySet().removeIf(series -> tenants.named(series.tenant()).isEmpty());
+  }
+}

@@ -1,0 +1,121 @@
+package io.coxswain.server.node.warmup;
+
+import java.time.Duration;
+
+/// Decides from the [Load] whether the warm-up may use the CPU. Not thread-safe.
+
+final class IdleGate {
+  enum Verdict {
+    RUN,
+    PAUSE,
+    /// The scratch cluster must stop, because it costs CPU and memory even without requests.
+    STOP
+  }
+
+  private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long CLIENTS_BUSY_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+  private static final long CPU_BUSY_NANOS_MAX = Duration.ofSeconds(8).toNanos();
+  private static final long THROTTLED_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
+
+  /// The warm-up yields to clients above this rate. Probes and a light load stay below it, and
+  /// would take hours to warm up the member by themselves.
+  private static final double REQUESTS_PER_SECOND_MAX = 60;
+
+  private static final double IDLE_CORES_MIN = 0.15;
+
+  /// A scratch cluster is worth starting only on a host that has been mostly idle for a second.
+  private static final double IDLE_CORES_TO_START = 0.5;
+
+  /// The diagnosis reports a CPU shortage above 0.5.
+  private static final double PRESSURE_MAX = 0.4;
+
+  private static final double SHARE_OF_LIMIT = 0.5;
+
+  private record Sample(long atNanos, long requests, long idleNanos, long throttled) {
+    double idleCoresSince(Sample before) {
+      return (double) (idleNanos - before.idleNanos) / (atNanos - before.atNanos);
+    }
+
+    boolean servedClientsSince(Sample before) {
+      return 1e9 * (requests - before.requests) / (atNanos - before.atNanos)
+          > REQUESTS_PER_SECOND_MAX;
+    }
+  }
+
+  private final Load load;
+  private final double budgetCores;
+  private Sample last;
+  private Verdict verdict = Verdict.PAUSE;
+  private long quietAtNanos;
+  private long idleAtNanos;
+  private long resumeAtNanos;
+  private long chargedAtNanos;
+  private long chargedCpuNanos;
+  private double debtNanos;
+
+  IdleGate(Load load, long nowNanos) {
+    this.load = load;
+    budgetCores = SHARE_OF_LIMIT * load.limitCores();
+    last = sample(nowNanos);
+    quietAtNanos = nowNanos;
+    idleAtNanos = nowNanos;
+    resumeAtNanos = nowNanos;
+    chargedAtNanos = nowNanos;
+    chargedCpuNanos = load.cpuNanos();
+  }
+
+  /// Whether the time since the last call was idle enough to start a scratch cluster.
+  boolean mayStart(long nowNanos) {
+    Sample before = last;
+    return check(nowNanos) == Verdict.RUN && last.idleCoresSince(before) >= IDLE_CORES_TO_START;
+  }
+
+  /// Cheap enough to be called before every request.
+  Verdict check(long nowNanos) {
+    if (nowNanos - last.atNanos >= SAMPLE_NANOS) {
+      Sample now = sample(nowNanos);
+      verdict = evaluate(last, now);
+      last = now;
+    }
+    return exceedsBudget(nowNanos) && verdict == Verdict.RUN ? Verdict.PAUSE : verdict;
+  }
+
+  private Sample sample(long nowNanos) {
+    return new Sample(
+        nowNanos, load.requests(), load.idleNanos(), budgetCores > 0 ? load.throttledPeriods() : 0);
+  }
+
+  private Verdict evaluate(Sample before, Sample now) {
+    if (now.throttled > before.throttled) {
+      resumeAtNanos = now.atNanos + THROTTLED_PAUSE_NANOS;
+    }
+    boolean quiet = !now.servedClientsSince(before);
+    boolean idle = now.idleCoresSince(before) >= IDLE_CORES_MIN && now.atNanos - resumeAtNanos >= 0;
+
+    quietAtNanos = quiet ? now.atNanos : quietAtNanos;
+    idleAtNanos = idle ? now.atNanos : idleAtNanos;
+    if (!load.hasSpareHeap()
+        || now.atNanos - quietAtNanos > CLIENTS_BUSY_NANOS_MAX
+        || now.atNanos - idleAtNanos > CPU_BUSY_NANOS_MAX) {
+      return Verdict.STOP;
+    }
+    // High pressure only pauses the warm-up. It decays over many seconds, and restarting the
+    // scratch cluster would cost more than waiting.
+    return quiet && idle && load.cpuPressure() < PRESSURE_MAX ? Verdict.RUN : Verdict.PAUSE;
+  }
+
+  /// Unused budget is not saved, because the kernel does not save unused quota either.
+  private boolean exceedsBudget(long nowNanos) {
+    if (budgetCores == 0) {
+      return false;
+    }
+    long cpuNanos = load.cpuNanos();
+    debtNanos =
+        Math.max(
+            0,
+            debtNanos + (cpuNanos - chargedCpuNanos) - budgetCores * (nowNanos - chargedAtNanos));
+    chargedCpuNanos = cpuNanos;
+    chargedAtNanos = nowNanos;
+    return debtNanos > budgetCores * SAMPLE_NANOS / 4;
+  }
+}

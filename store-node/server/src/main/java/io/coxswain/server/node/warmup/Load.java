@@ -1,0 +1,27 @@
+package io.coxswain.server.node.warmup;
+
+/// The load measurements that decide whether the warm-up may run. Times and counts are cumulative.
+public interface Load {
+  /// The real member's client messages plus its applied entries.
+  long requests();
+
+  /// Whether the real member leaves enough heap for a scratch cluster.
+  boolean hasSpareHeap();
+
+  /// Whether the process may open the threads and files of a scratch cluster.
+  boolean hasSpareHandles();
+
+  /// The idle time of the CPUs that this process may use.
+  long idleNanos();
+
+  /// The share of the last 10 s in which some task waited for a CPU.
+  double cpuPressure();
+
+  /// The CPU time of this process.
+  long cpuNanos();
+
+  /// The CPU limit, or 0 if there is none.
+  double limitCores();
+
+  long throttledPeriods();
+}

@@ -1,0 +1,224 @@
+package io.coxswain.server.node.warmup;
+
+import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.platform.FileDisk;
+import io.coxswain.server.base.platform.Jvm;
+import io.coxswain.server.base.platform.MutedThreads;
+import io.coxswain.server.base.platform.ScratchDirectory;
+import io.coxswain.server.base.platform.SystemClock;
+import io.coxswain.server.base.world.Clock;
+import io.netty.channel.epoll.Epoll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the [Workload] on a [ScratchCluster] while the [IdleGate] allows it. No failure of the warm-up reaches the caller.
+public final class WarmUp {
+  private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
+
+  /// The delay before the warm-up. It lets clients reconnect first, and spares short-lived members
+  /// the cost.
+  private static final Duration DELAY = Duration.ofSeconds(4);
+
+  private static final Duration START_CHECK = Duration.ofSeconds(1);
+  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final int STARTS_MAX = 3;
+  private static final long FILE_BYTES_NEEDED = 48L << 20;
+
+  private final WarmUpPlan plan;
+  private final Load load;
+  private final ScratchCluster.Starter starter;
+  private final AtomicBoolean running;
+  private final Clock clock = new SystemClock();
+  private volatile boolean cancelled;
+  private volatile @Nullable ScratchDirectory directory;
+  private int starts;
+  private int requests;
+
+  /// @param running true while a scratch cluster runs
+  public WarmUp(WarmUpPlan plan, Load load, ScratchCluster.Starter starter, AtomicBoolean running) {
+    this.plan = plan;
+    this.load = load;
+    this.starter = starter;
+    this.running = running;
+  }
+
+  public static WarmUp of(
+      NodeConfig config, Load load, ScratchCluster.Starter starter, AtomicBoolean running) {
+    return new WarmUp(WarmUpPlan.of(config), load, starter, running);
+  }
+
+  /// Blocks until the warm-up has ended, and logs its result.
+  public void run() {
+    try {
+      switch (plan.mode()) {
+        case IDLE -> runWhenIdle();
+        case TRAINING -> train();
+        case OFF -> {}
+      }
+    } catch (InterruptedException stopNow) {
+      Thread.currentThread().interrupt();
+    } catch (IOException | RuntimeException | Error failure) {
+      if (!cancelled) {
+        LOG.atWarn()
+            .addKeyValue("reason", failure.toString())
+            .log("JIT warm-up failed; the member works, but its first requests are slower");
+      }
+    }
+  }
+
+  /// Stops sending requests, and returns immediately. Thread-safe.
+  public void cancel() {
+    cancelled = true;
+  }
+
+  /// Deletes the scratch files without waiting for the scratch cluster to stop. Call it only just
+  /// before the process exits. Thread-safe.
+  public void deleteFiles() {
+    try (ScratchDirectory _ = directory) {
+      cancel();
+    } catch (IOException _) {
+      // The next warm-up on this machine deletes them.
+    }
+  }
+
+  private Optional<String> skipReason() {
+
+    if (!Epoll.isAvailable()) {
+      return Optional.of("epoll is not available");
+    }
+    if (load.limitCores() > 0 && load.limitCores() < 1) {
+      return Optional.of("the CPU limit is below one core, so the compiler would be throttled");
+    }
+    if (!load.hasSpareHeap()) {
+      return Optional.of("too little heap is free");
+    }
+    if (!load.hasSpareHandles()) {
+      return Optional.of("the limit on threads or open files is too low");
+    }
+    return plan.parent().toFile().canWrite()
+        ? Optional.empty()
+        : Optional.of(plan.parent() + " is not writable");
+  }
+
+  private void runWhenIdle() throws IOException, InterruptedException {
+    Thread.sleep(DELAY);
+    if (cancelled || !Jvm.usesC2()) {
+      return;
+    }
+    Optional<String> skipReason = skipReason();
+    if (skipReason.isPresent()) {
+      LOG.atInfo().addKeyValue("reason", skipReason.get()).log("JIT warm-up skipped");
+      return;
+    }
+    try (MutedThreads _ = new MutedThreads()) {
+      for (ScratchCluster.Transport transport : plan.transports()) {
+        warmWhenIdle(transport);
+      }
+    } finally {
+      if (starts > 0 && !cancelled) {
+        Jvm.releaseMemory();
+      }
+    }
+    logFinished();
+  }
+
+  private void warmWhenIdle(ScratchCluster.Transport transport)
+      throws IOException, InterruptedException {
+    BooleanSupplier unfinished = untilDone();
+    IdleGate gate = new IdleGate(load, clock.nanoTime());
+    Pace pace = paceBy(gate::check);
+    do {
+      Thread.sleep(START_CHECK);
+      if (!cancelled && gate.mayStart(clock.nanoTime())) {
+        runCluster(transport, pace, unfinished);
+      }
+    } while (unfinished.getAsBoolean() && starts < STARTS_MAX);
+  }
+
+  private void train() throws IOException, InterruptedException {
+    try (MutedThreads _ = new MutedThreads()) {
+      for (ScratchCluster.Transport transport : plan.transports()) {
+        int before = requests;
+        // The gate is consulted only so that the AOT cache holds its classes.
+        IdleGate gate = new IdleGate(load, clock.nanoTime());
+        Pace pace =
+            paceBy(now -> {
+              var _ = gate.check(now);
+              return IdleGate.Verdict.RUN;
+            });
+        runCluster(transport, pace, untilDone());
+        if (requests == before) {
+          throw new IOException("the scratch cluster served no request in time");
+        }
+      }
+    }
+    logFinished();
+  }
+
+  private void logFinished() {
+    if (!cancelled) {
+      LOG.atInfo().addKeyValue("requests", requests).log("JIT warm-up finished");
+    }
+  }
+
+  /// Returns a condition that is true until one transport has reached its request count or its
+  /// duration, both counted from this call.
+  private BooleanSupplier untilDone() {
+    long endNanos = clock.nanoTime() + plan.duration().toNanos();
+    int goal = requests + plan.requests();
+    return () -> !cancelled && requests < goal && clock.nanoTime() - endNanos < 0;
+  }
+
+  /// Returns a [Pace] that obeys the gate, and stops at the plan's timeout, counted from this call.
+  private Pace paceBy(LongFunction<IdleGate.Verdict> gate) {
+    long deadlineNanos = clock.nanoTime() + plan.timeout().toNanos();
+    return () -> await(gate, deadlineNanos);
+  }
+
+  private void runCluster(ScratchCluster.Transport transport, Pace pace, BooleanSupplier unfinished)
+      throws IOException, InterruptedException {
+    starts++;
+    running.set(true);
+    try (ScratchDirectory files = new ScratchDirectory(plan.parent());
+        ScratchCluster cluster = new ScratchCluster(starter, files.path(), transport, pace)) {
+      directory = files;
+      if (new FileDisk(files.path()).freeBytes() < FILE_BYTES_NEEDED) {
+        throw new IOException(
+            "%s has less than %d MiB free".formatted(plan.parent(), FILE_BYTES_NEEDED >> 20));
+      }
+      cluster.start();
+      Workload workload = new Workload(cluster, () -> requests++);
+      workload.runRound();
+      workload.failOver();
+      while (unfinished.getAsBoolean()) {
+        workload.runRound();
+      }
+    } catch (Pace.Stopped _) {
+      // The compiled code stays, and the caller may start another cluster.
+    } finally {
+      running.set(false);
+    }
+  }
+
+  private void await(LongFunction<IdleGate.Verdict> gate, long deadlineNanos)
+      throws InterruptedException {
+    while (true) {
+      long now = clock.nanoTime();
+      IdleGate.Verdict verdict = gate.apply(now);
+      if (cancelled || now - deadlineNanos > 0 || verdict == IdleGate.Verdict.STOP) {
+        throw new Pace.Stopped();
+      }
+      if (verdict == IdleGate.Verdict.RUN) {
+        return;
+      }
+      Thread.sleep(PAUSE);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.coxswain.server.statemachine.apply;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.CompactionRequest;
+import io.coxswain.api.etcd.CompactionResponse;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.statemachine.lease.LeaseStore;
+import io.coxswain.server.statemachine.txn.KeyOperations;
+import io.coxswain.server.statemachine.txn.TxnPlan;
+import io.coxswain.server.storage.mvcc.Change;
+import io.coxswain.server.storage.mvcc.KvReads;
+import io.coxswain.server.storage.mvcc.KvWrites;
+import io.coxswain.server.storage.mvcc.WriteTxn;
+import java.util.List;
+import java.util.Optional;
+
+/// Applies key-value commands. Each runs in one write transaction, so all its changes share one
+/// revision.
+final class KeyCommands {
+  private final KvWrites kv;
+  private final LeaseStore leases;
+  private final KeyOperations operations;
+  private final TenantCommands tenants;
+
+  KeyCommands(KvWrites kv, LeaseStore leases, TenantCommands tenants) {
+    this.kv = kv;
+    this.leases = leases;
+    this.tenants = tenants;
+    this.operations = new KeyOperations(leases);
+  }
+
+  Result put(PutRequest request, Group group) {
+    WriteTxn txn = begin(group);
+    Optional<WireError> refusal = operations.validate(txn, request);
+    if (refusal.isEmpty() && tenants.rejects(request, group)) {
+      return reject(txn, group, WireError.NO_SPACE);
+    }
+    return refusal.isPresent()
+        ? reject(txn, group, refusal.get())
+        : complete(txn, group, operations.put(txn, request, group.responseSpace()));
+  }
+
+  Result deleteRange(DeleteRangeRequest request, Group group) {
+    WriteTxn txn = begin(group);
+    return complete(txn, group, operations.deleteRange(txn, request, group.responseSpace()));
+  }
+
+  Result txn(TxnRequest request, Group group) {
+    WriteTxn txn = begin(group);
+    TxnPlan plan = TxnPlan.chooseBranches(txn, request);
+    Optional<WireError> refusal = plan.validate(txn, operations);
+    if (refusal.isEmpty() && tenants.rejects(plan, group)) {
+      return reject(txn, group, WireError.NO_SPACE);
+    }
+    return refusal.isPresent()
+        ? reject(txn, group, refusal.get())
+        : complete(txn, group, plan.execute(txn, operations, group.responseSpace()));
+  }
+
+  Result compact(CompactionRequest request, Group group) {
+    try {
+      kv.compact(request.getRevision());
+    } catch (KvReads.RevisionCompacted _) {
+      return new Result.Refused(WireError.COMPACTED);
+    } catch (KvReads.RevisionInFuture _) {
+      return new Result.Refused(WireError.FUTURE_REV);
+    }
+    return new Result.Done(CompactionResponse.getDefaultInstance(), revision(group));
+  }
+
+  /// Raises the revision and marks it as compacted, so that every watcher has to list its keys again.
+  void skipRevisions(long count, Group group) {
+    kv.skipRevisions(count);
+    group.recordRevisionBump(revision(group));
+  }
+
+  /// Deletes the keys of a lease at one revision. The caller detaches them by removing the lease.
+  ///
+  /// @param keys the keys, in the same order on every member
+  /// @return the revision after the deletion
+  long delete(List<ByteString> keys, Group group) {
+    WriteTxn txn = kv.beginChunked(group.undoableBatch(), group.chunkWriter(_ -> {}));
+    keys.forEach(key -> txn.deleteRange(key, ByteString.EMPTY, false));
+    long revision = txn.revision();
+    group.recordChanges(revision, txn.end());
+    return revision;
+  }
+
+  /// Returns the current revision, including the group's unpublished changes.
+  long revision(Group group) {
+    return end(kv.begin(group.undoableBatch()), group);
+  }
+
+  private WriteTxn begin(Group group) {
+    return kv.beginChunked(
+        group.undoableBatch(),
+        group.chunkWriter(changes -> updateLeaseAttachments(changes, group)));
+  }
+
+  private Result complete(WriteTxn txn, Group group, MessageLite.Builder response) {
+    long revision = end(txn, group);
+    return new Result.Done(response.build(), revision);
+  }
+
+  private Result reject(WriteTxn txn, Group group, WireError error) {
+    end(txn, group);
+    return new Result.Refused(error);
+  }
+
+  private long end(WriteTxn txn, Group group) {
+    long revision = txn.revision();
+    List<Change> changes = txn.end();
+    updateLeaseAttachments(changes, group);
+    group.recordChanges(revision, changes);
+    return revision;
+  }
+
+  private void updateLeaseAttachments(List<Change> changes, Group group) {
+    for (Change change : changes) {
+      long lease = change.isDelete() ? 0 : change.keyValue().getLease();
+      // A deletion can detach any number of keys, so it uses the batch that is written in chunks.
+      // Crash recovery can undo the detachment only if the attachment was stored before this group.
+      // The other lease changes are bounded: the requests name their keys.
+      boolean undoable = change.isDelete() && group.startsAfter(change.revisionBefore());
+      StateStore.Batch batch = undoable ? group.undoableBatch() : group.batch();
+      leases.moveKey(batch, change.keyValue().getKey(), change.leaseBefore(), lease);
+    }
+  }
+}

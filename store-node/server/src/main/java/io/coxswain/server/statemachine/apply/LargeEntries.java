@@ -1,0 +1,23 @@
+package io.coxswain.server.statemachine.apply;
+
+import io.coxswain.raft.Entry;
+
+/// Observes the start and end of applying an entry that is large or changes much data. If the
+/// process dies between the two calls, that entry may have exhausted its memory. Called on the
+/// applier's thread.
+public interface LargeEntries {
+  LargeEntries NONE =
+      new LargeEntries() {
+        @Override
+        public void started(Entry entry) {}
+
+        @Override
+        public void finished() {}
+      };
+
+  /// May be called more than once for an entry.
+  void started(Entry entry);
+
+  /// Called after every group, whether or not it had a large entry.
+  void finished();
+}

@@ -1,0 +1,47 @@
+package io.coxswain.server.statemachine.apply;
+
+import io.coxswain.api.raftpb.FeatureLevelChange;
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Payload;
+import io.coxswain.server.base.version.ClusterLevel;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.statemachine.contract.Caller;
+import io.coxswain.server.statemachine.contract.RequestKind;
+
+/// The Raft log entries that raise the feature level or start a new incarnation.
+public final class LevelEntries {
+  /// The lowest level at which a quorum recovery starts a new incarnation.
+  public static final FeatureLevel RECOVERY_LEVEL = FeatureLevel.THREE;
+
+  private LevelEntries() {}
+
+  /// The entry with which a quorum recovery starts a new incarnation. No client waits for it.
+  public static Payload recoveryPayload(long incarnation) {
+    FeatureLevelChange change =
+        FeatureLevelChange.newBuilder()
+            .setLevel(RECOVERY_LEVEL.number())
+            .setIncarnation(incarnation)
+            .setRecovery(true)
+            .build();
+    return new Payload.Command(
+        RequestEncoder.encode(
+            RECOVERY_LEVEL, 0, 0, Caller.MEMBER, RequestKind.FEATURE_LEVEL, change));
+  }
+
+  /// Whether applying an entry raises a cluster to this level or a higher one.
+  public static boolean raisesTo(FeatureLevel level, Entry entry) {
+    return entry.payload() instanceof Payload.Command(var bytes)
+        && Request.parse(bytes, entry.index()).getCoxswainFeatureLevel().getLevel()
+            >= level.number();
+  }
+
+  /// @param index the log index of the entry
+  /// @param revision the store's revision at that entry
+  static ClusterLevel apply(
+      ClusterLevel before, FeatureLevelChange change, long index, long revision) {
+    FeatureLevel level = FeatureLevel.require(change.getLevel(), "Raft log entry " + index);
+    return change.getRecovery()
+        ? before.recoveredAs(change.getIncarnation(), revision)
+        : before.raisedTo(level, change.getIncarnation());
+  }
+}

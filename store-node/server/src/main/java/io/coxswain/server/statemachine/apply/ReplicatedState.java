@@ -1,0 +1,438 @@
+package io.coxswain.server.statemachine.apply;
+
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.admin.SetTimingResponse;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.EmptyResponse;
+import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
+import io.coxswain.api.migration.ImportState;
+import io.coxswain.api.raftpb.FeatureLevelChange;
+import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.api.standby.LogPosition;
+import io.coxswain.api.standby.StandbyState;
+import io.coxswain.raft.Bytes;
+import io.coxswain.raft.ConfChange;
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.Timing;
+import io.coxswain.raft.TimingHistory;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.limits.tenant.TenantMeters;
+import io.coxswain.server.statemachine.auth.AccessRules;
+import io.coxswain.server.statemachine.auth.AuthStore;
+import io.coxswain.server.statemachine.contract.ClusterRole;
+import io.coxswain.server.statemachine.contract.Proposals.Applied;
+import io.coxswain.server.statemachine.lease.LeaseStore;
+import io.coxswain.server.statemachine.membership.ConfigChangeContext;
+import io.coxswain.server.statemachine.membership.MemberList;
+import io.coxswain.server.statemachine.watch.WatchFeed;
+import io.coxswain.server.storage.mvcc.KvWrites;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Implements the state machine on top of a state store.
+///
+/// A group of entries becomes one write batch, with keys, leases, alarms, members, timing and the
+/// applied index. After the write, the new state is published to readers, then to the watchers,
+/// then to the lessor. Only then does [#apply] return, so a client that has its response sees all
+/// effects.
+///
+/// An entry that changes much data is written in several batches, with the applied index in the
+/// last ([Group]). The earlier batches are invisible until then: readers stay at the previous
+/// revision, and crash recovery undoes them.
+///
+/// After an exception the group is not published, and the process must exit, because the in-memory
+/// state may be ahead of the store. A restart resumes after the applied index of the last flushed
+/// batch, so each entry takes effect exactly once.
+public final class ReplicatedState implements StateMachine {
+  /// Compaction scans this many records with each group, plus two per change in the group, so that
+  /// it outpaces the writes. The number is small because a record costs about 5 us and clients wait
+  /// for the group.
+  private static final int COMPACTION_RECORDS_MIN = 20;
+
+  /// The number of records that compaction scans per idle step. A new request waits for the step.
+  private static final int COMPACTION_RECORDS_IDLE = 250;
+
+  private final StateStore store;
+  private final KvWrites kv;
+  private final LeaseStore leases;
+  private final WatchFeed watchers;
+  private final WorkObserver work;
+  private final Callers callers;
+  private final AlarmStore alarms;
+  private final AuthStore auth;
+  private final CoordinationStore coordination;
+  private final Executor executor;
+  private final ImportGate imports;
+  private final StandbyGate standby;
+  private final KeyCommands keys;
+  private final TenantCommands tenants;
+  private final LeaseCommands leaseCommands;
+  private final LargeEntries largeEntries;
+  private volatile AppliedMetadata appliedMetadata;
+  private volatile String clusterVersion;
+
+  /// Published together with the data, so that no read sees a promotion with the data before it.
+  private volatile ClusterRole role;
+
+  /// The metadata including unpublished entries. Equals [#appliedMetadata] between groups.
+  private AppliedMetadata working;
+
+  private ReplicatedState(StateStore store, KvWrites kv, Neighbours collaborators, Loaded loaded) {
+    this.store = store;
+    this.kv = kv;
+    this.leases = collaborators.leases();
+    this.watchers = collaborators.watchers();
+    this.work = collaborators.work();
+    this.callers = collaborators.callers();
+    this.alarms = loaded.alarms();
+    this.auth = loaded.auth();
+    this.coordination = loaded.coordination();
+    this.tenants = new TenantCommands(kv.tenantAccounts(), leases, collaborators.tenantMeters());
+    this.keys = new KeyCommands(kv, leases, tenants);
+    this.leaseCommands = new LeaseCommands(leases, keys, tenants);
+    this.largeEntries = collaborators.largeEntries();
+    // A command passes the gates in this order: corrupt, no space, import, standby.
+    this.standby =
+        new StandbyGate(
+            loaded.standby(),
+            keys,
+            new AccessRules(loaded.auth(), collaborators.leases()::sortedKeysOf),
+            this::applyCommand);
+    this.imports = new ImportGate(loaded.imports(), leases, keys, standby);
+    this.executor = new CorruptGate(alarms::isRaised, new NoSpaceGate(alarms::isRaised, imports));
+    this.appliedMetadata = loaded.appliedMetadata();
+    this.working = loaded.appliedMetadata();
+    this.clusterVersion = loaded.clusterVersion();
+    this.role = workingRole();
+  }
+
+  /// The collaborators of the state machine.
+  ///
+  /// @param leases the granted leases
+  /// @param watchers notified of every revision
+  /// @param work times requests and compactions
+  /// @param callers the clients that wait for responses
+  /// @param tenantMeters count the requests that exceed a limit
+  public record Neighbours(
+      LeaseStore leases,
+      WatchFeed watchers,
+      WorkObserver work,
+      Callers callers,
+      TenantMeters tenantMeters,
+      LargeEntries largeEntries) {
+    public Neighbours(LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {
+      this(leases, watchers, work, callers, new TenantMeters(), LargeEntries.NONE);
+    }
+  }
+
+  /// Loads the state from the store. The leases are loaded into the lease store of `collaborators`.
+  ///
+  /// @param kv the MVCC store, which must be backed by `store`
+  /// @param configured the timing to use if none has been replicated
+  public static ReplicatedState open(
+      StateStore store, KvWrites kv, Neighbours collaborators, Timing configured)
+      throws IOException {
+    try (StateStore.View view = store.view()) {
+      Loaded loaded =
+          new Loaded(
+              MetadataRecords.load(view, configured),
+              AlarmStore.load(view),
+              AuthStore.load(view),
+              CoordinationStore.load(view),
+              ImportGate.load(view),
+              StandbyGate.load(view),
+              MetadataRecords.loadVersion(view));
+      collaborators.leases().load(view);
+      return new ReplicatedState(store, kv, collaborators, loaded);
+    }
+  }
+
+  /// Reads only the applied metadata of a store.
+  ///
+  /// @param configured the timing to use if none has been replicated
+  public static AppliedMetadata readAppliedMetadata(StateStore store, Timing configured)
+      throws IOException {
+    try (StateStore.View view = store.view()) {
+      return MetadataRecords.load(view, configured);
+    }
+  }
+
+  @Override
+  public AppliedMetadata appliedMetadata() {
+    return appliedMetadata;
+  }
+
+  /// The alarms that are raised. Thread-safe.
+  public List<AlarmMember> alarms() {
+    return alarms.raised();
+  }
+
+  /// Thread-safe.
+  public ClusterRole role() {
+    return role;
+  }
+
+  private ClusterRole workingRole() {
+    return switch (standby.role()) {
+      case PRIMARY -> imports.isFollowing() ? ClusterRole.IMPORTING : ClusterRole.PRIMARY;
+      case STANDBY -> ClusterRole.STANDBY;
+      case FENCED, UNRECOGNIZED -> ClusterRole.FENCED;
+    };
+  }
+
+  /// The users and roles. Thread-safe.
+  public AuthStore auth() {
+    return auth;
+  }
+
+  /// Thread-safe.
+  public CoordinationRecord coordination() {
+    return coordination.current();
+  }
+
+  /// Returns the replicated cluster version, or an empty string if none is set. Thread-safe.
+  public String clusterVersion() {
+    return clusterVersion;
+  }
+
+  @Override
+  public List<Outcome> apply(List<Entry> entries) {
+    List<Outcome> outcomes = new ArrayList<>(entries.size());
+    try (Group group = new Group(store, appliedMetadata.index())) {
+      for (Entry entry : entries) {
+        outcomes.add(apply(entry, group));
+        if (group.isFull()) {
+          break;
+        }
+      }
+      publish(group);
+    }
+    largeEntries.finished();
+    return outcomes;
+  }
+
+  /// Writes and publishes the entries applied since the last call, if there are any.
+  private void publish(Group group) {
+    if (working.index() == appliedMetadata.index()) {
+      return;
+    }
+    if (kv.compactionPending()) {
+      kv.compactStep(group.undoableBatch(), COMPACTION_RECORDS_MIN + 2 * group.changeCount());
+    }
+    write(group);
+    group.notifyWatchers(watchers);
+    leases.notifyListener();
+  }
+
+  @Override
+  public boolean runCompactionStep() {
+    if (!kv.compactionPending()) {
+      return false;
+    }
+    try (Group idle = new Group(store, appliedMetadata.index())) {
+      WorkObserver.Timer timer = work.timeCompactionStep();
+      kv.compactStep(idle.undoableBatch(), COMPACTION_RECORDS_IDLE);
+      write(idle);
+      timer.stop(true);
+    }
+    return kv.compactionPending();
+  }
+
+  private void write(Group group) {
+    kv.seal(group.batch());
+    MetadataRecords.put(group.batch(), appliedMetadata, working);
+    group.write();
+    kv.publish();
+    role = workingRole();
+    appliedMetadata = working;
+    work.setCompactionPending(kv.compactionPending());
+  }
+
+  private Outcome apply(Entry entry, Group group) {
+    if (entry.index() != working.index() + 1) {
+      throw new IllegalStateException(
+          "entry %d can't follow %d: each is applied once, in order"
+              .formatted(entry.index(), working.index()));
+    }
+    if (entry.sizeBytes() > Group.BYTES_MAX) {
+      largeEntries.started(entry);
+    }
+    group.begin(entry);
+    Outcome outcome = execute(entry, group);
+    group.end();
+    working = working.withApplied(entry.index(), entry.term());
+    return outcome;
+  }
+
+  private Outcome execute(Entry entry, Group group) {
+    try {
+      return switch (entry.payload()) {
+        case Payload.Empty _ -> new Outcome.Silent();
+        case Payload.Command(Bytes bytes) -> applyCommand(bytes, entry, group);
+        case Payload.Membership(ConfChange change) -> applyConfChange(change, entry);
+        case Payload.Retiming(Timing timing, Bytes context) ->
+            applyTimingChange(timing, context, entry, group);
+      };
+    } catch (RuntimeException | StackOverflowError | AssertionError failure) {
+      throw ApplyFailure.of(entry, failure);
+    }
+  }
+
+  private Outcome applyCommand(Bytes bytes, Entry entry, Group group) {
+    Request request = Request.decode(bytes, entry.index());
+    group.onFirstChunk(() -> {
+      largeEntries.started(entry);
+      callers.waiting().markLongRunning(request.proposer(), request.requestId());
+    });
+    tenants.countWrite(request.caller().user());
+    group.begin(request.caller(), callers.responseSpaceFor(request));
+    WorkObserver.Timer timer = work.timeRequest(request.command().kind());
+    Result result = executor.execute(request.command(), group);
+    timer.stop(isSuccess(result));
+    if (group.responseSpace().isExceeded()) {
+      return new Outcome.Unanswerable(request.proposer(), request.requestId());
+    }
+    return switch (result) {
+      case Result.Done(var response, long revision) ->
+          new Outcome.Answered(
+              request.proposer(),
+              request.requestId(),
+              new Applied(revision, entry.term(), response));
+      case Result.Refused(var error) ->
+          new Outcome.Refused(request.proposer(), request.requestId(), error);
+    };
+  }
+
+  /// As in etcd's metrics, a `COMPACTED` error does not count as a failure.
+  private static boolean isSuccess(Result result) {
+    return switch (result) {
+      case Result.Done _ -> true;
+      case Result.Refused(var error) -> error == WireError.COMPACTED;
+    };
+  }
+
+  private Result applyCommand(Command command, Group group) {
+    return switch (command) {
+      case Command.Put(var request) -> keys.put(request, group);
+      case Command.DeleteRange(var request) -> keys.deleteRange(request, group);
+      case Command.Txn(var request) -> keys.txn(request, group);
+      case Command.Compact(var request) -> keys.compact(request, group);
+      case Command.GrantLease(var request) ->
+          leaseCommands.grant(request, ttlSecondsMin(), working.features().level(), group);
+      case Command.RevokeLease(var request) -> leaseCommands.revoke(request, group);
+      case Command.CheckpointLeases(var request) -> leaseCommands.checkpoint(request, group);
+      case Command.Alarm(var request) ->
+          new Result.Done(alarms.apply(request, group.batch()), keys.revision(group));
+      case Command.SetClusterVersion(var request) -> {
+        clusterVersion = request.getVer();
+        MetadataRecords.putVersion(group.batch(), clusterVersion);
+        yield emptyResult(group);
+      }
+      case Command.RaiseFeatureLevel(var request) -> raiseFeatureLevel(request, group);
+      case Command.ChangeTenants(var request) -> changeTenants(request, group);
+      case Command.UpdateCoordination(var next) ->
+          new Result.Done(coordination.update(next, group.batch()), keys.revision(group));
+      case Command.PublishMember(var request) -> publish(request, group);
+      case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
+      case Command.Import changes -> imports.apply(changes, group);
+      case Command.Standby change ->
+          standby.apply(change, position(group), working.features(), group);
+    };
+  }
+
+  /// Returns the minimum TTL. A standby uses the primary's timing, because it only replays the
+  /// primary's lease grants.
+  private long ttlSecondsMin() {
+    return standby
+        .primaryPosition()
+        .map(at -> LeaseCommands.ttlSecondsMin(at.getTimingEpoch(), at.getElectionNanos()))
+        .orElseGet(() -> LeaseCommands.ttlSecondsMin(working.timing().current()));
+  }
+
+  /// Returns the log position of the entry that is being applied.
+  private LogPosition position(Group group) {
+    Timing timing = working.timing().current();
+    // In epoch 0, the election timeout comes from each member's flags, so it is omitted.
+    return LogPosition.newBuilder()
+        .setIncarnation(working.features().incarnation())
+        .setIndex(group.index())
+        .addAllAlarms(alarms.raised())
+        .setTimingEpoch(timing.epoch())
+        .setElectionNanos(timing.epoch() == 0 ? 0 : timing.electionNanos())
+        .build();
+  }
+
+  private Result changeTenants(TenantChange request, Group group) {
+    // A tenant's history is counted by reading the store, so write the earlier entries first.
+    publish(group);
+    return new Result.Done(tenants.applyChange(request, group.batch()), keys.revision(group));
+  }
+
+  private Result changeAuth(MessageLite request, Group group) {
+    try {
+      return new Result.Done(
+          auth.apply(request, group.index(), group.batch()), keys.revision(group));
+    } catch (RequestFailed refused) {
+      return new Result.Refused(refused.error());
+    }
+  }
+
+  private Result publish(ClusterMemberAttrSetRequest request, Group group) {
+    MemberList members =
+        working.members().withAttributes(request.getMemberID(), request.getMemberAttributes());
+    working = working.with(working.conf(), members);
+    return emptyResult(group);
+  }
+
+  private Result raiseFeatureLevel(FeatureLevelChange request, Group group) {
+    working =
+        working.with(
+            LevelEntries.apply(working.features(), request, group.index(), keys.revision(group)));
+    return emptyResult(group);
+  }
+
+  private Result emptyResult(Group group) {
+    return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
+  }
+
+  /// Records a membership change in the state. Raft switched to the new membership when the entry
+  /// was committed, and both derive it by the same rule.
+  private Outcome applyConfChange(ConfChange change, Entry entry) {
+    MemberList members = working.members().after(working.conf(), change, entry.index());
+    working = working.with(working.conf().after(change, entry.index()), members);
+    ConfigChangeContext context = ConfigChangeContext.decode(change.memberId(), change.context());
+    return new Outcome.MembersChanged(context.proposer(), context.requestId(), members);
+  }
+
+  /// Records a timing change in the state, by the same rule as Raft. The response has the timing in
+  /// effect, so the proposer can tell whether its epoch was accepted.
+  private Outcome applyTimingChange(Timing timing, Bytes context, Entry entry, Group group) {
+    TimingHistory history = working.timing().advance(timing);
+    working = working.with(history);
+    Request.Origin origin = Request.originOf(context, entry.index());
+    return new Outcome.Answered(
+        origin.proposer(),
+        origin.requestId(),
+        new Applied(
+            keys.revision(group),
+            entry.term(),
+            SetTimingResponse.newBuilder()
+                .setTiming(ReplayStarts.toWire(history.current()))
+                .build()));
+  }
+
+  /// The state that is read from the store at startup.
+  private record Loaded(
+      AppliedMetadata appliedMetadata,
+      AlarmStore alarms,
+      AuthStore auth,
+      CoordinationStore coordination,
+      ImportState imports,
+      StandbyState standby,
+      String clusterVersion) {}
+}

@@ -1,0 +1,88 @@
+package io.coxswain.server.statemachine.apply;
+
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.raftpb.TenantChangeResult;
+import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.limits.tenant.TenantExcess;
+import io.coxswain.server.limits.tenant.TenantMeters;
+import io.coxswain.server.limits.tenant.TenantRules;
+import io.coxswain.server.statemachine.lease.LeaseStore;
+import io.coxswain.server.statemachine.txn.TenantDemand;
+import io.coxswain.server.statemachine.txn.TxnPlan;
+import io.coxswain.server.storage.mvcc.TenantAccounts;
+import java.util.List;
+
+/// Applies tenant changes, and checks other commands against the tenants' limits. The result is the
+/// same on every member and in every replay.
+final class TenantCommands {
+  private final TenantAccounts accounts;
+  private final LeaseStore leases;
+  private final TenantMeters meters;
+
+  TenantCommands(TenantAccounts accounts, LeaseStore leases, TenantMeters meters) {
+    this.accounts = accounts;
+    this.leases = leases;
+    this.meters = meters;
+    meters.retain(accounts.tenants());
+  }
+
+  /// @param batch must not contain key changes
+  TenantChangeResult applyChange(TenantChange change, StateStore.Batch batch) {
+    TenantChangeResult.Builder result = TenantChangeResult.newBuilder();
+    switch (change.getChangeCase()) {
+      case PUT ->
+          TenantRules.conflict(accounts.tenants().all(), change.getPut())
+              .ifPresentOrElse(result::setConflict, () -> accounts.put(batch, change.getPut()));
+      case DELETE -> {
+        result.setDeleted(accounts.delete(batch, change.getDelete()));
+        meters.retain(accounts.tenants());
+      }
+      case COUNT_HISTORY -> accounts.countHistory(batch);
+      case CHANGE_NOT_SET -> {}
+    }
+    return result.build();
+  }
+
+  void countWrite(String user) {
+    meters.countWrite(accounts.tenants(), user);
+  }
+
+  boolean rejects(PutRequest put, Group group) {
+    return hasTenants() && rejects(new TenantDemand(accounts.space(), put).exceededLimits(), group);
+  }
+
+  boolean rejects(TxnPlan plan, Group group) {
+    return hasTenants()
+        && rejects(
+            new TenantDemand(accounts.space(), plan.operations().toList()).exceededLimits(), group);
+  }
+
+  /// Whether an exceeded limit is enforced. Only the member whose client waits updates the metric,
+  /// so a request is counted once per cluster and not again after a restart.
+  private boolean rejects(List<TenantExcess> excesses, Group group) {
+    if (group.isAwaited()) {
+      excesses.forEach(meters::countExceeded);
+    }
+    return TenantExcess.anyEnforced(excesses);
+  }
+
+  boolean rejectsLease(Group group) {
+    return rejects(
+        TenantExcess.ofLease(accounts.tenants(), group.caller().user(), leases::countOf), group);
+  }
+
+  /// Returns the owner to store with a new lease, so that the lease also counts toward a tenant
+  /// that is created later. Owners are stored from level 2, or if tenants exist: a restored cluster
+  /// has tenants before its leader has raised the level again.
+  String ownerOfLease(FeatureLevel level, Group group) {
+    String user = group.caller().user();
+    boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();
+    return storesOwners && TenantRules.isUserName(user) ? user : "";
+  }
+
+  private boolean hasTenants() {
+    return !accounts.tenants().isEmpty();
+  }
+}

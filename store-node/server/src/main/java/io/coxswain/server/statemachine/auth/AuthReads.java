@@ -1,0 +1,48 @@
+package io.coxswain.server.statemachine.auth;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.AuthRoleGetRequest;
+import io.coxswain.api.etcd.AuthRoleGetResponse;
+import io.coxswain.api.etcd.AuthRoleListResponse;
+import io.coxswain.api.etcd.AuthUserGetRequest;
+import io.coxswain.api.etcd.AuthUserGetResponse;
+import io.coxswain.api.etcd.AuthUserListResponse;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads the users and roles in this member's applied state. Responses have no header. Thread-safe.
+public interface AuthReads {
+  /// Whether authentication is enabled.
+  boolean isEnabled();
+
+  /// Returns the auth revision, which starts at 1 and increases when users or roles change.
+  long revision();
+
+  /// Returns a user's permissions; empty if there is no such user.
+  Optional<Permissions> permissions(String user);
+
+  /// The names of the roles that a user holds; none if there is no such user.
+  List<ByteString> rolesOf(String user);
+
+  /// Returns a user's stored password hash; empty if there is no such user.
+  Optional<Password> password(String user);
+
+  /// Returns the simple tokens that logins have created.
+  SimpleTokens tokens();
+
+  /// @param hash the bcrypt hash; if it is empty, no password matches
+  /// @param noPassword whether the user was created with `no_password`, to authenticate by certificate
+  record Password(String hash, boolean noPassword) {}
+
+  /// @throws io.coxswain.server.base.fault.RequestFailed if there is no such user
+  AuthUserGetResponse user(AuthUserGetRequest request);
+
+  /// Lists all user names in byte order.
+  AuthUserListResponse users();
+
+  /// @throws io.coxswain.server.base.fault.RequestFailed if there is no such role
+  AuthRoleGetResponse role(AuthRoleGetRequest request);
+
+  /// Lists all role names in byte order.
+  AuthRoleListResponse roles();
+}

@@ -1,0 +1,98 @@
+package io.coxswain.server.statemachine.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.coxswain.server.base.world.Randomness;
+import io.coxswain.server.limits.pacing.Pacing;
+import io.grpc.Status;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+
+/// Hashes passwords with bcrypt, as etcd does. A hash deliberately takes about 100 ms of CPU, so it
+/// runs on a dedicated executor. Thread-safe.
+public final class PasswordHasher {
+  private static final int SALT_BYTES = 16;
+
+  /// bcrypt ignores any bytes beyond this length.
+  private static final int PASSWORD_BYTES_MAX = 72;
+
+  private final HashQueue queue;
+  private final Randomness secureRandom;
+  private final int cost;
+  private final RightPasswords verified;
+
+  /// @param executor runs the slow hashing tasks, which are submitted one at a time
+  /// @param secureRandom a cryptographically secure random source
+  /// @param cost the bcrypt cost of new hashes (log2 of the rounds), from 4 to 31
+  public PasswordHasher(Executor executor, Randomness secureRandom, int cost, Pacing pacing) {
+    this.queue = new HashQueue(executor, pacing);
+    this.secureRandom = secureRandom;
+    this.verified = new RightPasswords(secureRandom);
+    this.cost = cost;
+  }
+
+  /// Hashes a password, which may be empty.
+  ///
+  /// @return the hash (`$2a$10$...`) in base64, the format of `hashedPassword`. The future fails if
+  ///     the password is too long or the queue is full
+  public CompletableFuture<String> hash(PasswordCall call, String password) {
+    byte[] bytes = password.getBytes(UTF_8);
+    if (bytes.length > PASSWORD_BYTES_MAX) {
+      return CompletableFuture.failedFuture(
+          Status.UNKNOWN
+              .withDescription("bcrypt: password length exceeds 72 bytes")
+              .asRuntimeException());
+    }
+    byte[] salt =
+        ByteBuffer.allocate(SALT_BYTES)
+            .putLong(secureRandom.nextLong())
+            .putLong(secureRandom.nextLong())
+            .array();
+    return queue.submit(
+        call,
+        Optional::empty,
+        () ->
+            Base64.getEncoder()
+                .encodeToString(OpenBSDBCrypt.generate("2a", bytes, salt, cost).getBytes(UTF_8)));
+  }
+
+  /// Checks a password against a hash. The future fails if the queue is full.
+  ///
+  /// @param hash the stored bcrypt hash. Any other string matches no password but takes as long to
+  ///     check, so that timing does not reveal which users exist
+  public CompletableFuture<Boolean> matches(PasswordCall call, String password, String hash) {
+    byte[] whole = password.getBytes(UTF_8);
+    byte[] bytes = Arrays.copyOf(whole, Math.min(whole.length, PASSWORD_BYTES_MAX));
+    if (verified.matchesOrEvict(hash, bytes)) {
+      return CompletableFuture.completedFuture(true);
+    }
+    // An earlier login in the queue may verify the same password.
+    Supplier<Optional<Boolean>> cached =
+        () -> verified.contains(hash, bytes) ? Optional.of(true) : Optional.empty();
+    return queue.submit(
+        call,
+        cached,
+        () -> {
+          if (!hash.startsWith("$2")) {
+            var _ = OpenBSDBCrypt.generate("2a", bytes, new byte[SALT_BYTES], cost);
+            return false;
+          }
+          boolean matches = OpenBSDBCrypt.checkPassword(hash, bytes);
+          if (matches) {
+            verified.add(hash, bytes);
+          }
+          return matches;
+        });
+  }
+
+  /// Responds to the calls that a full queue has rejected, and resumes paced ones. Call it several times a second.
+  public void tick() {
+    queue.tick();
+  }
+}

@@ -1,0 +1,89 @@
+package io.coxswain.server.statemachine.auth;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// The valid simple tokens. They are kept only in memory, so clients must log in again after a
+/// restart or a snapshot install. All members add the same tokens from the Raft log, but each
+/// expires them by its own record of their use. Thread-safe.
+///
+/// Source: etcd `server/auth/simple_token.go`.
+public final class SimpleTokens {
+  /// The maximum number of tokens per user. Some scripts log in for every request, and every member
+  /// would otherwise keep all those tokens for minutes.
+  static final int PER_USER_MAX = 1000;
+
+  private final Map<String, Token> tokens = new ConcurrentHashMap<>();
+
+  /// Each user's tokens, oldest first. Guarded by `this`.
+  private final Map<String, Deque<String>> byUser = new HashMap<>();
+
+  private static final class Token {
+    private final String user;
+
+    /// The time of the last use. It is null until the first use or expiry check, because the
+    /// applier, which adds tokens, has no clock.
+    private volatile @Nullable Long usedNanos;
+
+    Token(String user) {
+      this.user = user;
+    }
+  }
+
+  /// Adds a token, and evicts the user's oldest token if the limit is exceeded.
+  synchronized void add(String token, String user) {
+    Deque<String> all = byUser.computeIfAbsent(user, _ -> new ArrayDeque<>());
+    all.add(token);
+    tokens.put(token, new Token(user));
+    if (all.size() > PER_USER_MAX) {
+      tokens.remove(all.remove());
+    }
+  }
+
+  /// Invalidates all tokens of a user.
+  synchronized void removeAllOf(String user) {
+    Deque<String> all = byUser.remove(user);
+    if (all != null) {
+      all.forEach(tokens::remove);
+    }
+  }
+
+  synchronized void clear() {
+    tokens.clear();
+    byUser.clear();
+  }
+
+  /// Returns the user of a token, and resets the token's idle time.
+  Optional<String> findAndRenew(String name, long nowNanos) {
+    Token token = tokens.get(name);
+    if (token == null) {
+      return Optional.empty();
+    }
+    token.usedNanos = nowNanos;
+    return Optional.of(token.user);
+  }
+
+  /// Removes the tokens that have been idle on this member for `ttlNanos`. Call it periodically.
+  synchronized void expire(long nowNanos, long ttlNanos) {
+    boolean anyExpired =
+        tokens
+            .values()
+            .removeIf(token -> {
+              Long used = token.usedNanos;
+              if (used == null) {
+                token.usedNanos = nowNanos;
+                return false;
+              }
+              return nowNanos - used > ttlNanos;
+            });
+    if (anyExpired) {
+      byUser.values().forEach(all -> all.removeIf(token -> !tokens.containsKey(token)));
+      byUser.values().removeIf(Deque::isEmpty);
+    }
+  }
+}

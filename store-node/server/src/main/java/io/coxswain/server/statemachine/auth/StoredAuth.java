@@ -1,0 +1,97 @@
+package io.coxswain.server.statemachine.auth;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.auth.Role;
+import io.coxswain.api.auth.User;
+import io.coxswain.api.auth.UserAddOptions;
+import io.coxswain.api.etcd.AuthDisableRequest;
+import io.coxswain.api.etcd.AuthEnableRequest;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Family;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/// Reads and restores users and roles, including password hashes, for snapshot files.
+public final class StoredAuth {
+  private final AuthStore store;
+
+  /// Loads the users and roles of a view into memory. [Records#BYTES_MAX] bounds their size.
+  public StoredAuth(StateStore.View view) throws IOException {
+    this.store = AuthStore.load(view);
+  }
+
+  /// Starts without users or roles, for a restore into an empty store.
+  public StoredAuth() {
+    this.store = new AuthStore();
+  }
+
+  /// Gives access to the enabled flag and the auth revision.
+  public AuthReads status() {
+    return store;
+  }
+
+  /// Returns the users, sorted by name.
+  public Collection<User> users() {
+    return store.users.all();
+  }
+
+  /// Returns the roles, sorted by name.
+  public Collection<Role> roles() {
+    return store.roles.all();
+  }
+
+  /// @throws RequestFailed if the users exceed a member's memory limit for them
+  public void restore(StateStore.Batch batch, User user) {
+    store.users.put(batch, user.getName(), user);
+  }
+
+  /// @throws RequestFailed if the roles exceed a member's memory limit for them
+  public void restore(StateStore.Batch batch, Role role) {
+    store.roles.put(batch, role.getName(), role);
+  }
+
+  /// Revokes all roles from all users, and recreates `root` as a certificate-only user.
+  ///
+  /// @return the name and former roles of each other user who had a role
+  public List<String> lockOutUsers(StateStore.Batch batch, boolean enabled) {
+    List<String> locked = new ArrayList<>();
+    for (User user : List.copyOf(users())) {
+      if (user.getRolesCount() > 0 && !user.getName().toStringUtf8().equals(AuthStore.ROOT)) {
+        locked.add(user.getName().toStringUtf8() + " " + user.getRolesList());
+      }
+      restore(batch, user.toBuilder().clearRoles().build());
+    }
+    restore(
+        batch,
+        User.newBuilder()
+            .setName(ByteString.copyFromUtf8(AuthStore.ROOT))
+            .addRoles(AuthStore.ROOT)
+            .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+            .build());
+    restoreRevision(batch, store.revision() + 1);
+    var _ =
+        store.apply(
+            enabled
+                ? AuthEnableRequest.getDefaultInstance()
+                : AuthDisableRequest.getDefaultInstance(),
+            0,
+            batch);
+    return locked;
+  }
+
+  /// Stores authentication as enabled.
+  public static void restoreEnabled(StateStore.Batch batch) {
+    batch.put(Family.AUTH, AuthStore.ENABLED, new byte[0]);
+  }
+
+  /// Writes the revision of users and roles, which begins at 1.
+  public static void restoreRevision(StateStore.Batch batch, long revision) {
+    batch.put(
+        Family.AUTH,
+        AuthStore.REVISION,
+        ByteBuffer.allocate(Long.BYTES).putLong(Math.max(1, revision)).array());
+  }
+}

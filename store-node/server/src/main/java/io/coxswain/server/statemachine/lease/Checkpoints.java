@@ -1,0 +1,167 @@
+package io.coxswain.server.statemachine.lease;
+
+import io.coxswain.api.etcd.LeaseCheckpoint;
+import io.coxswain.server.base.world.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/// Writes lease checkpoints (remaining TTLs) to the Raft log, so that an abandoned lease expires
+/// even if no leader lasts as long as its TTL. The leader writes them while leader changes are
+/// frequent, and always with etcd's feature gate `LeaseCheckpoint`. Confined to the lessor's lane.
+///
+/// Invariant: a renewal is acknowledged only after every earlier checkpoint of its lease has been
+/// cleared in the Raft log.
+final class Checkpoints {
+
+  /// The interval between checkpoint rounds when the feature gate is on.
+  static final long ROUND_NANOS = 30_000_000_000L;
+
+  /// With the feature gate, a lease is checkpointed once a leader change would extend it by this
+  /// many seconds. Leases that are renewed more often than this need no log entries.
+  static final long SURPLUS_SECONDS_MIN = 60;
+
+  private static final long NANOS = 1_000_000_000L;
+
+  /// Limits checkpointing to 1000 leases per second while leadership is unstable.
+  private static final long NANOS_PER_LEASE = 1_000_000;
+
+  /// While leadership is unstable, the interval between rounds is a quarter of the term's age. A
+  /// leader change then loses at most a fifth of the time that elapsed in the term.
+  private static final int ROUNDS_PER_TERM = 4;
+
+  /// Leadership counts as stable again when this term has lasted this many times as long as the recent ones.
+  private static final int STABLE_TERMS = 8;
+
+  private final LeaseStore leaseStore;
+  private final LeaseAuthority authority;
+  private final Clock clock;
+  private final boolean enabled;
+
+  /// The leases that may have a checkpoint, proposed by this leader or an earlier one, that is not
+  /// being cleared. They are keyed by ID, because an in-flight checkpoint also applies to a later
+  /// lease with the same ID.
+  private final Map<Long, Lease> marked = new HashMap<>();
+
+  private long termStartNanos;
+  private long recentTermNanos = Long.MAX_VALUE;
+  private long roundAtNanos = Long.MAX_VALUE;
+
+  Checkpoints(LeaseStore leaseStore, LeaseAuthority authority, Clock clock, boolean enabled) {
+    this.leaseStore = leaseStore;
+    this.authority = authority;
+    this.clock = clock;
+    this.enabled = enabled;
+  }
+
+  /// Returns the remaining TTL that a new leader assigns to a lease.
+  long initialTtlSeconds(Lease lease) {
+    long remaining = lease.remainingSeconds();
+    if (remaining == 0) {
+      return lease.ttlSeconds();
+    }
+    // A checkpoint for an earlier lease with this ID must not shorten this lease. With the feature
+    // gate that risk is accepted, so that a restarted member, which does not know the lease's age,
+    // can also use the checkpoint.
+    long unexpired = enabled ? 0 : lease.ttlSeconds() - lease.ageNanos(clock.nanoTime()) / NANOS;
+    return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
+  }
+
+  /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if that is unknown
+  void promote(long recentTermNanos) {
+    leaseStore.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::mark);
+    this.recentTermNanos = recentTermNanos;
+    termStartNanos = clock.nanoTime();
+    schedule(termStartNanos, leaseStore.size());
+  }
+
+  void demote() {
+    marked.clear();
+    roundAtNanos = Long.MAX_VALUE;
+  }
+
+  /// When to call [#proposeDue] next; `Long.MAX_VALUE` = never.
+  long nextDeadlineNanos() {
+    return roundAtNanos;
+  }
+
+  private void schedule(long now, int leases) {
+    long interval = enabled ? ROUND_NANOS : Long.MAX_VALUE;
+    if (isUnstable(now)) {
+      long grown = (now - termStartNanos) / ROUNDS_PER_TERM;
+      interval = Math.min(interval, Math.max(Math.max(NANOS, grown), leases * NANOS_PER_LEASE));
+    }
+    roundAtNanos = interval == Long.MAX_VALUE ? interval : now + interval;
+  }
+
+  private boolean isUnstable(long now) {
+    return recentTermNanos != Long.MAX_VALUE
+        && (now - termStartNanos) / STABLE_TERMS < recentTermNanos;
+  }
+
+  /// Proposes checkpoints if a round is due. One that gets lost is proposed again in the next round.
+  ///
+  /// @param tracked the leases whose deadlines this leader has set
+  void proposeDue(long term, Collection<Lease> tracked) {
+    long now = clock.nanoTime();
+    if (roundAtNanos == Long.MAX_VALUE || now - roundAtNanos < 0) {
+      return;
+    }
+    schedule(now, tracked.size());
+    if (!isUnstable(now)) {
+      marked.values().removeIf(lease -> leaseStore.find(lease.id()) != lease);
+    }
+    List<LeaseCheckpoint> due = new ArrayList<>();
+    for (Lease lease : tracked) {
+      long left = Math.ceilDiv(lease.deadlineNanos() - now, NANOS);
+      if (lease.remainingSeconds() > 0 && marked.get(lease.id()) != lease) {
+        due.add(checkpoint(lease, 0)); // clear the checkpoint of an earlier lease with this ID
+      } else if (left > 0 && needsCheckpoint(lease, left, now)) {
+        mark(lease);
+        due.add(checkpoint(lease, left));
+      }
+    }
+    if (!due.isEmpty()) {
+      authority.proposeCheckpoints(term, due);
+    }
+  }
+
+  private boolean needsCheckpoint(Lease lease, long leftSeconds, long now) {
+    long written = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
+    long surplus = Math.min(written, Expiry.TRACKED_TTL_SECONDS_MAX) - leftSeconds;
+    boolean outlivesLeaders = isUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
+    return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
+  }
+
+  /// Clears all checkpoints proposed so far for these leases. Usually there are none, and the
+  /// future is already complete. Call [#markUncleared] if it fails.
+  CompletableFuture<Void> clear(Collection<Lease> renewed) {
+    List<LeaseCheckpoint> cleared = new ArrayList<>();
+    for (Lease lease : renewed) {
+      if (marked.remove(lease.id()) != null || lease.remainingSeconds() > 0) {
+        cleared.add(checkpoint(lease, 0));
+      }
+    }
+    return cleared.isEmpty()
+        ? CompletableFuture.completedFuture(null)
+        : authority.applyCheckpoints(cleared);
+  }
+
+  /// Marks leases again after [#clear] has failed, because a checkpoint may still be in flight.
+  void markUncleared(Collection<Lease> uncleared) {
+    if (enabled || recentTermNanos != Long.MAX_VALUE) {
+      uncleared.forEach(this::mark);
+    }
+  }
+
+  private void mark(Lease lease) {
+    marked.put(lease.id(), lease);
+  }
+
+  private static LeaseCheckpoint checkpoint(Lease lease, long remainingSeconds) {
+    return LeaseCheckpoint.newBuilder().setID(lease.id()).setRemainingTTL(remainingSeconds).build();
+  }
+}

@@ -1,0 +1,316 @@
+package io.coxswain.server.statemachine.lease;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.lane.Lane;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.pacing.Pacing;
+import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The lane that manages lease deadlines. On the leader, it renews leases, reports their remaining
+/// TTL and proposes the revocation of expired ones. On other members it is idle.
+///
+/// If a keep-alive returns TTL t, the lease is guaranteed to last t seconds from the request, even
+/// across leader changes. To ensure this, a renewal is acknowledged only after a ReadIndex round
+/// that started after it has confirmed leadership. Any later leader is elected after that, and
+/// resets the lease to its full TTL or to its checkpoint ([Checkpoints]). It adds one election
+/// timeout for the time in which clients could not renew.
+public final class Lessor implements Lane<Lessor.Event> {
+
+  /// A message in the lessor's mailbox.
+  public sealed interface Event {
+    /// This member has become the leader of `term` and has applied all entries of earlier terms.
+    ///
+    /// @param extensionNanos the current election timeout, which is added to every lease
+    /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
+    record Led(long term, long extensionNanos, long recentTermNanos) implements Event {}
+
+    /// This member has lost leadership.
+    record Deposed() implements Event {}
+
+    /// Wakes the lane, because leases have changed or a confirmation round has completed.
+    record Look() implements Event {}
+
+    /// A client's keep-alive or time-to-live request.
+    record Asked(Question question) implements Event {}
+  }
+
+  /// The limit on requests that wait for a leadership confirmation, and separately on renewals that
+  /// wait for a revocation.
+  static final int PENDING_REQUESTS_MAX = 65_536;
+
+  private final Mailbox<Event> mailbox;
+  private final LeaseStore leaseStore;
+  private final LeaseAuthority authority;
+  private final Clock clock;
+  private final Expiry expiry;
+  private final Checkpoints checkpoints;
+  private final LongAdder renewals = new LongAdder();
+
+  /// The term that this member leads; 0 if it is not the leader.
+  private long term;
+
+  /// A batch of requests, and the leadership confirmation that started after they arrived.
+  private record Round(List<Question> requests, CompletableFuture<Void> confirmed) {}
+
+  /// The in-flight rounds, oldest first. They overlap, so that a request waits for only one round
+  /// trip. They finish in order, because a round relies on earlier rounds to clear checkpoints.
+  private final ArrayDeque<Round> rounds = new ArrayDeque<>();
+
+  private List<Question> waiting = new ArrayList<>();
+
+  /// The number of requests in `rounds` and `waiting`.
+  private int unconfirmed;
+
+  /// Renewals that arrived after their lease's revocation was proposed. They complete with TTL 0
+  /// once it is applied.
+  private final Map<Long, List<Question.Renew>> lateRenewals = new HashMap<>();
+
+  private int lateRenewalCount;
+
+  /// @param revocationRetry how long to wait for a revocation before it is proposed again
+  /// @param checkpointing see [Checkpoints]
+  public Lessor(
+      Mailbox<Event> mailbox,
+      LeaseStore leaseStore,
+      LeaseAuthority authority,
+      Clock clock,
+      Supplier<Duration> revocationRetry,
+      boolean checkpointing,
+      Pacing pacing) {
+    this.mailbox = mailbox;
+    this.leaseStore = leaseStore;
+    this.authority = authority;
+    this.clock = clock;
+    this.expiry = new Expiry(leaseStore, clock, revocationRetry, pacing);
+    this.checkpoints = new Checkpoints(leaseStore, authority, clock, checkpointing);
+  }
+
+  /// Renews a lease and returns its TTL in seconds, or 0 for an unknown lease. Fails with
+  /// `RequestFailed` if this member is not the leader or too many requests are pending.
+  /// Thread-safe.
+  public CompletableFuture<Long> renew(long id) {
+    Question.Renew request = new Question.Renew(id, clock.nanoTime(), new CompletableFuture<>());
+    submit(request);
+    return request.response();
+  }
+
+  /// Returns the remaining TTL, or empty for an unknown lease. Fails like [#renew]. Thread-safe.
+  public CompletableFuture<Optional<TimeToLive>> timeToLive(long id) {
+    Question.Inspect request = new Question.Inspect(id, new CompletableFuture<>());
+    submit(request);
+    return request.response();
+  }
+
+  /// Returns the number of successful renewals since startup. Thread-safe.
+  public long renewals() {
+    return renewals.sum();
+  }
+
+  /// Returns the number of leases that this member has expired since startup. Thread-safe.
+  public long expirations() {
+    return expiry.expiredCount();
+  }
+
+  /// Returns all lease IDs, sorted by deadline. Only the leader's order is accurate. Thread-safe.
+  public List<Long> list() {
+    record Due(long id, long inNanos) {}
+    long now = clock.nanoTime();
+    return leaseStore.all().stream()
+        .map(lease -> new Due(lease.id(), lease.deadlineNanos() - now))
+        .sorted(Comparator.comparingLong(Due::inNanos).thenComparingLong(Due::id))
+        .map(Due::id)
+        .toList();
+  }
+
+  @Override
+  public void on(Event event) {
+    switch (event) {
+      case Event.Led(long newTerm, long extensionNanos, long recentTermNanos) -> {
+        demote();
+        term = newTerm;
+        expiry.promote(checkpoints::initialTtlSeconds, extensionNanos);
+        checkpoints.promote(recentTermNanos);
+      }
+      case Event.Deposed _ -> demote();
+      case Event.Look _ -> {}
+      case Event.Asked(Question request) -> accept(request);
+    }
+  }
+
+  @Override
+  public void endOfTurn() {
+    processLeaseChanges();
+    while (!rounds.isEmpty() && rounds.element().confirmed().isDone()) {
+      failureOf(rounds.element().confirmed())
+          .ifPresentOrElse(this::failRounds, () -> takeOldestRound().forEach(this::respond));
+    }
+    if (!waiting.isEmpty()) {
+      List<Question> inRound = waiting;
+      waiting = new ArrayList<>();
+      CompletableFuture<Void> round =
+          checkpoints.clear(leasesToRenew(inRound)).thenCompose(_ -> authority.confirmLeadership());
+      rounds.add(new Round(inRound, round));
+      // Store the original future. The one that whenComplete returns completes only after the
+      // callback, so the woken lane could find it incomplete.
+      var _ = round.whenComplete((_, _) -> wake());
+    }
+  }
+
+  private List<Question> takeOldestRound() {
+    List<Question> requests = rounds.remove().requests();
+    unconfirmed -= requests.size();
+    return requests;
+  }
+
+  /// The oldest round has failed. Later rounds fail with it, because the checkpoints that it should have cleared may remain.
+  private void failRounds(WireError error) {
+    while (!rounds.isEmpty()) {
+      List<Question> failed = takeOldestRound();
+      checkpoints.markUncleared(leasesToRenew(failed));
+      failed.forEach(request -> request.fail(error));
+    }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    long expires = expiry.nextDeadlineNanos();
+    long checkpoint = checkpoints.nextDeadlineNanos();
+    boolean expiresFirst =
+        checkpoint == Long.MAX_VALUE || (expires != Long.MAX_VALUE && expires - checkpoint < 0);
+    return expiresFirst ? expires : checkpoint;
+  }
+
+  @Override
+  public void onDeadline() {
+    processLeaseChanges();
+    List<Long> expired = expiry.takeExpired();
+    if (!expired.isEmpty()) {
+      authority.proposeRevocations(term, expired);
+    }
+    checkpoints.proposeDue(term, expiry.trackedLeases());
+  }
+
+  private List<Lease> leasesToRenew(List<Question> requests) {
+    return requests.stream()
+        .filter(Question.Renew.class::isInstance)
+        .flatMap(renewal -> Stream.ofNullable(leaseStore.find(renewal.id())))
+        .distinct()
+        .toList();
+  }
+
+  private static Optional<WireError> failureOf(CompletableFuture<Void> round) {
+    if (!round.isCompletedExceptionally()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        round.exceptionNow() instanceof RequestFailed refused
+            ? refused.error()
+            : WireError.NOT_LEADER);
+  }
+
+  private void wake() {
+    mailbox.offer(new Event.Look()); // a full mailbox wakes the lane anyway
+  }
+
+  private void submit(Question request) {
+    if (!mailbox.offer(new Event.Asked(request))) {
+      request.fail(WireError.TOO_MANY_REQUESTS);
+    }
+  }
+
+  private void accept(Question request) {
+    if (term == 0) {
+      request.fail(WireError.NOT_LEADER);
+    } else if (unconfirmed >= PENDING_REQUESTS_MAX) {
+      request.fail(WireError.TOO_MANY_REQUESTS);
+    } else {
+      waiting.add(request);
+      unconfirmed++;
+      if (request instanceof Question.Renew renewal) {
+        // Renew before the confirmation, so that the lease cannot expire during the round.
+        // Extending a lease is always safe.
+        renewIfAlive(renewal);
+      }
+    }
+  }
+
+  private void respond(Question request) {
+    switch (request) {
+      case Question.Renew renewal -> respond(renewal);
+      case Question.Inspect inspection -> inspection.response().complete(timeToLiveOf(inspection));
+    }
+  }
+
+  private void respond(Question.Renew renewal) {
+    Lease lease = leaseStore.find(renewal.id());
+    if (lease == null) {
+      renewal.response().complete(0L);
+    } else if (renewIfAlive(renewal)) {
+      renewals.increment();
+      renewal.response().complete(lease.ttlSeconds());
+    } else if (lateRenewalCount >= PENDING_REQUESTS_MAX) {
+      renewal.fail(WireError.TOO_MANY_REQUESTS);
+    } else {
+      lateRenewals.computeIfAbsent(renewal.id(), _ -> new ArrayList<>()).add(renewal);
+      lateRenewalCount++;
+    }
+  }
+
+  private Optional<TimeToLive> timeToLiveOf(Question.Inspect inspection) {
+    Lease lease = leaseStore.find(inspection.id());
+    if (lease == null) {
+      return Optional.empty();
+    }
+    long left = Math.max(0, (lease.deadlineNanos() - clock.nanoTime()) / 1_000_000_000L);
+    return Optional.of(new TimeToLive(left, lease.ttlSeconds()));
+  }
+
+  private boolean renewIfAlive(Question.Renew renewal) {
+    Lease lease = leaseStore.find(renewal.id());
+    if (lease == null || expiry.isRevoking(lease)) {
+      return false;
+    }
+    expiry.renew(lease, renewal.receivedNanos());
+    return true;
+  }
+
+  private void processLeaseChanges() {
+    for (Long revokedId : expiry.onLeasesChanged(leaseStore.takeChanged())) {
+      List<Question.Renew> renewals = lateRenewals.remove(revokedId);
+      if (renewals != null) {
+        lateRenewalCount -= renewals.size();
+        renewals.forEach(renewal -> renewal.response().complete(0L));
+      }
+    }
+  }
+
+  private void demote() {
+    term = 0;
+    expiry.demote();
+    checkpoints.demote();
+    List<Question> unanswered = new ArrayList<>();
+    rounds.forEach(round -> unanswered.addAll(round.requests()));
+    unanswered.addAll(waiting);
+    lateRenewals.values().forEach(unanswered::addAll);
+    rounds.clear();
+    unconfirmed = 0;
+    waiting = new ArrayList<>();
+    lateRenewals.clear();
+    lateRenewalCount = 0;
+    unanswered.forEach(request -> request.fail(WireError.NOT_LEADER));
+  }
+}

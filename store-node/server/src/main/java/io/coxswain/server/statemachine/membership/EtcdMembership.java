@@ -1,0 +1,102 @@
+package io.coxswain.server.statemachine.membership;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
+import io.coxswain.raft.Bytes;
+import io.coxswain.raft.ConfChange;
+import io.coxswain.raft.ConfState;
+import io.coxswain.server.statemachine.contract.Membership.Member;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// The membership of an etcd cluster as its Raft log changes it.
+///
+/// We validate a change before we propose it. etcd validates it when it applies the entry, so its log also holds rejected changes. Source: etcd
+/// `server/etcdserver/api/membership/cluster.go`.
+public final class EtcdMembership {
+  private final int learnersMax;
+  private MemberList list;
+
+  /// @param learnersMax etcd's `--max-learners`
+  public EtcdMembership(MemberList list, int learnersMax) {
+    this.list = list;
+    this.learnersMax = learnersMax;
+  }
+
+  /// Decodes the JSON in which etcd stores a member, or its name and client URLs alone.
+  ///
+  /// @throws IllegalArgumentException if it is not JSON
+  public static Member decode(long id, Bytes json) {
+    JsonNode root = ConfigChangeContext.parse(json);
+    return new Member(
+        id,
+        root.path("name").asText(""),
+        ConfigChangeContext.readStrings(root, "peerURLs"),
+        ConfigChangeContext.readStrings(root, "clientURLs"),
+        root.path("isLearner").asBoolean(false));
+  }
+
+  /// Corrects the member list in etcd's database by Raft's configuration. In 3.5 that list can hold members that were removed long ago, and
+  /// learners that were promoted. Up to early releases of 3.6, it shows a learner as a voter once its peer URLs have changed.
+  ///
+  /// @param snapshot the membership at the WAL's last snapshot record
+  /// @param changes the applied changes after that record, of which etcd may have rejected some
+  /// @throws IllegalArgumentException if the list lacks a member
+  public static MemberList correct(
+      MemberList stored, ConfState snapshot, List<ConfChange> changes) {
+    for (long id : Iterables.concat(snapshot.voters(), snapshot.learners())) {
+      if (!stored.contains(id) && !hasChange(changes, id, ConfChange.Kind.REMOVE)) {
+        throw new IllegalArgumentException(
+            "its database does not list the member %x".formatted(id));
+      }
+    }
+    List<Member> members = new ArrayList<>();
+    for (Member member : stored.members()) {
+      long id = member.id();
+      boolean voter = snapshot.isVoter(id) || hasChange(changes, id, ConfChange.Kind.ADD_VOTER);
+      if (voter || snapshot.isLearner(id) || hasChange(changes, id, ConfChange.Kind.ADD_LEARNER)) {
+        members.add(new Member(id, member.name(), member.peerUrls(), member.clientUrls(), !voter));
+      }
+    }
+    return new MemberList(stored.index(), members, stored.removedIds());
+  }
+
+  private static boolean hasChange(List<ConfChange> changes, long id, ConfChange.Kind kind) {
+    return changes.stream().anyMatch(change -> change.memberId() == id && change.kind() == kind);
+  }
+
+  /// Applies the next change in the log, and returns whether etcd accepts it.
+  public boolean apply(ConfChange change, long index) {
+    if (!isValid(change)) {
+      return false;
+    }
+    list = list.after(list.toConfState(), change, index);
+    return true;
+  }
+
+  private boolean isValid(ConfChange change) {
+    long id = change.memberId();
+    if (list.isRemoved(id)) {
+      return false;
+    }
+    ConfigChangeContext context = ConfigChangeContext.decode(id, change.context());
+    List<Long> learners = list.toConfState().learners();
+    return switch (change.kind()) {
+      case ADD_VOTER -> context.promote() ? learners.contains(id) : isNew(context);
+      case ADD_LEARNER -> isNew(context) && learners.size() < learnersMax;
+      case REMOVE -> list.contains(id);
+      case UPDATE -> list.contains(id) && hasUniqueUrls(context);
+    };
+  }
+
+  private boolean isNew(ConfigChangeContext context) {
+    return !list.contains(context.memberId()) && hasUniqueUrls(context);
+  }
+
+  private boolean hasUniqueUrls(ConfigChangeContext context) {
+    return list.members().stream()
+        .filter(member -> member.id() != context.memberId())
+        .allMatch(member -> Collections.disjoint(member.peerUrls(), context.peerUrls()));
+  }
+}

@@ -1,0 +1,41 @@
+package io.coxswain.server.statemachine.watch;
+
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// One user's watchers that are catching up, ordered by how far they are behind. Watch lane only.
+final class Backlog {
+  private final TreeMap<Spot, Watcher> watchers = new TreeMap<>();
+
+  /// The revision at which [CatchUp] continues its pass over the history.
+  long sweep;
+
+  void add(long next, Watcher watcher) {
+    watchers.put(new Spot(next, watcher.number()), watcher);
+  }
+
+  void remove(long next, Watcher watcher) {
+    watchers.remove(new Spot(next, watcher.number()));
+  }
+
+  boolean isEmpty() {
+    return watchers.isEmpty();
+  }
+
+  /// A live view of the watchers that next need `revision` or a later one. Copy it before moving any of them.
+  SortedMap<Spot, Watcher> from(long revision) {
+    return watchers.tailMap(new Spot(revision, Long.MIN_VALUE));
+  }
+
+  /// A watcher's sort key: the next revision that it needs, then its unique number.
+  record Spot(long next, long number) implements Comparable<Spot> {
+    private static final Comparator<Spot> ORDER =
+        Comparator.comparingLong(Spot::next).thenComparingLong(Spot::number);
+
+    @Override
+    public int compareTo(Spot other) {
+      return ORDER.compare(this, other);
+    }
+  }
+}

@@ -1,0 +1,270 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.pacing.Pacing;
+import io.coxswain.server.limits.pacing.Work;
+import io.coxswain.server.storage.mvcc.Change;
+import io.coxswain.server.storage.mvcc.ChangeCursor;
+import io.coxswain.server.storage.mvcc.KvReads;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// Sends missed revisions to lagging watchers. One batch from the ring or from the history serves
+/// all watchers whose next revision is in it. Watch lane only.
+///
+/// The history is scanned like an elevator (C-SCAN): upwards from the end of the last batch, and
+/// then again from the lowest watcher. New watchers at old revisions therefore cannot starve those
+/// that are further along.
+final class CatchUp {
+  static final long BATCH_BYTES_MAX = 1 << 20;
+
+  private static final String DAMAGED =
+      "this member's state store is damaged in the requested history; try another member";
+
+  /// The limits of one batch. It ends with the revision that reaches a limit.
+  ///
+  /// @param events the event limit; an event counts once for each watcher that receives it
+  private record Bounds(long bytes, int watchers, long events) {}
+
+  private static final Bounds EFFICIENT = new Bounds(BATCH_BYTES_MAX, 4096, Long.MAX_VALUE);
+
+  /// The limits while users share the lane. They are small because other users' live events wait
+  /// for the current step.
+  private static final Bounds SHORT = new Bounds(64 << 10, 64, 512);
+
+  private final WatcherTable table;
+  private final Delivery delivery;
+  private final RevisionRing ring;
+  private final KvReads reads;
+  private final PastChanges past;
+  private final LargeRevisions large;
+  private final Pacing pacing;
+
+  CatchUp(
+      WatcherTable table,
+      Delivery delivery,
+      RevisionRing ring,
+      KvReads reads,
+      PastChanges past,
+      LargeRevisions large,
+      Pacing pacing) {
+    this.large = large;
+    this.pacing = pacing;
+    this.table = table;
+    this.delivery = delivery;
+    this.ring = ring;
+    this.reads = reads;
+    this.past = past;
+  }
+
+  /// Serves one batch from the ring and one from the history, for the next user in round-robin
+  /// order.
+  ///
+  /// @param current the revision up to which live watchers have been served
+  /// @return whether another step should follow immediately
+  boolean step(long current) {
+    Map.Entry<Holder, Backlog> turn = table.nextBacklog().orElse(null);
+    if (turn == null) {
+      return false;
+    }
+    Backlog backlog = turn.getValue();
+    pacing.run(
+        turn.getKey(),
+        Work.WATCH,
+        () -> {
+          markCaughtUpSynced(backlog, current);
+          stepInRing(backlog, current);
+          stepInHistory(backlog, current);
+        });
+    return !table.hasNoBacklog();
+  }
+
+  private Bounds bounds() {
+    return table.isShared() || pacing.isPacing() ? SHORT : EFFICIENT;
+  }
+
+  /// Cancels a watcher because a revision that it needs was compacted.
+  void cancelCompacted(Watcher watcher, long compacted) {
+    table.remove(watcher);
+    // As in etcd, the reason is empty, because the compact revision identifies the error.
+    watcher.stream()
+        .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), compacted, ""));
+  }
+
+  /// Marks the watchers that need only future revisions as synced.
+  private void markCaughtUpSynced(Backlog backlog, long current) {
+    for (Watcher watcher : selectWatchers(backlog.from(current + 1), Long.MAX_VALUE, bounds())) {
+      table.move(watcher, new WatcherState.Synced(watcher.state().next()));
+    }
+  }
+
+  /// Serves the watchers whose next revision is still in the ring, which is the common case.
+  private void stepInRing(Backlog backlog, long current) {
+    SortedMap<Backlog.Spot, Watcher> inRing = backlog.from(ring.first());
+    if (inRing.isEmpty()) {
+      return;
+    }
+    List<SharedRevision> batch =
+        ring.read(inRing.firstKey().next(), bounds().bytes()).stream()
+            .filter(revision -> revision.revision() <= current)
+            .toList();
+    // The batch is empty if the ring has just evicted the revision. The history then serves it.
+    if (!batch.isEmpty()) {
+      serve(new Piece(batch, batch.getLast().revision()), inRing, current);
+    }
+  }
+
+  private void stepInHistory(Backlog backlog, long current) {
+    long end = Math.min(ring.first() - 1, current);
+    SortedMap<Backlog.Spot, Watcher> above = backlog.from(backlog.sweep);
+    if (above.isEmpty() || above.firstKey().next() > end) {
+      above = backlog.from(0);
+    }
+    if (above.isEmpty() || above.firstKey().next() > end) {
+      return;
+    }
+    long from = above.firstKey().next();
+    try {
+      Watcher first = above.firstEntry().getValue();
+      if (first.unsent() != null) {
+        large.sendNext(first, current);
+        // Advance, so that a long run of fragments alternates with watchers at later revisions.
+        backlog.sweep = from + 1;
+        return;
+      }
+      Piece batch = readHistory(from, end);
+      if (batch.through() < from) {
+        large.assignParts(from, selectWatchers(above, from, EFFICIENT), current);
+        backlog.sweep = from;
+      } else {
+        backlog.sweep = batch.through() + 1;
+        serve(batch, above, current);
+      }
+    } catch (KvReads.RevisionCompacted _) {
+      cancelAllCompacted(backlog, reads.compactedRevision());
+    } catch (UncheckedIOException failure) {
+      if (StateStore.Damaged.findIn(failure).isEmpty()) {
+        throw failure;
+      }
+      for (Watcher watcher : firstBelow(above, from + 1)) {
+        table.remove(watcher);
+        watcher.stream()
+            .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), 0, DAMAGED));
+      }
+    }
+  }
+
+  private void cancelAllCompacted(Backlog backlog, long compacted) {
+    for (Watcher watcher : firstBelow(backlog.from(0), compacted)) {
+      cancelCompacted(watcher, compacted);
+    }
+  }
+
+  /// Unlike [#selectWatchers], this includes the watchers in the middle of a large revision.
+  private List<Watcher> firstBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
+    return watchers.values().stream()
+        .takeWhile(watcher -> watcher.state().next() < revision)
+        .limit(bounds().watchers())
+        .toList();
+  }
+
+  /// Reads one batch from the history. It stops before a large revision, so it is empty if revision
+  /// `from` is large.
+  private Piece readHistory(long from, long end) {
+    List<SharedRevision> revisions = new ArrayList<>();
+    try (ChangeCursor cursor = past.from(from)) {
+      long bytes = 0;
+      long revisionBytes = 0;
+      List<Change> changes = new ArrayList<>();
+      while (cursor.next()) {
+        Change change = cursor.change();
+        long revision = change.revision().main();
+        if (!changes.isEmpty() && changes.getFirst().revision().main() != revision) {
+          bytes += addRevision(changes, revisions);
+          changes = new ArrayList<>();
+          revisionBytes = 0;
+          if (bytes >= bounds().bytes()) {
+            return new Piece(revisions, revision - 1);
+          }
+        }
+        if (revision > end) {
+          return new Piece(revisions, end);
+        }
+        revisionBytes += SharedRevision.bytesOf(change);
+        if (large.isLarge(revisionBytes)) {
+          return new Piece(revisions, revision - 1);
+        }
+        changes.add(change);
+      }
+      if (!changes.isEmpty()) {
+        addRevision(changes, revisions);
+      }
+    }
+    return new Piece(revisions, end);
+  }
+
+  private static long addRevision(List<Change> changes, List<SharedRevision> into) {
+    SharedRevision shared =
+        new SharedRevision(new AppliedRevision(changes.getFirst().revision().main(), changes));
+    into.add(shared);
+    return shared.bytes();
+  }
+
+  private void serve(Piece batch, SortedMap<Backlog.Spot, Watcher> from, long current) {
+    List<Watcher> group = selectWatchers(from, batch.through(), bounds());
+    WatcherGroup interests = new WatcherGroup();
+    group.forEach(interests::add);
+    long through = collectEvents(interests, batch);
+    for (Watcher watcher : group) {
+      if (delivery.flush(watcher, through)) {
+        long next = Math.max(watcher.state().next(), through + 1);
+        table.advance(watcher, next, current);
+      }
+    }
+  }
+
+  /// Adds a batch's events to the matching watchers. Stops early if there are too many events or
+  /// their previous values are too large.
+  ///
+  /// @return the last revision that was processed
+  private long collectEvents(WatcherGroup interests, Piece batch) {
+    long previousBytes = 0;
+    long[] events = {0};
+    for (SharedRevision revision : batch.revisions()) {
+      for (int i = 0; i < revision.size(); i++) {
+        int position = i;
+        interests.forEachInterestedIn(
+            revision.keyAt(i),
+            watcher -> {
+              watcher.collect(revision, position);
+              events[0]++;
+            });
+      }
+      previousBytes += revision.previousBytes();
+      revision.dropPreviousValues();
+      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= bounds().events()) {
+        return revision.revision();
+      }
+    }
+    return batch.through();
+  }
+
+  /// Returns the first watchers whose next revision is at most `through`, up to the limit for one
+  /// step. Skips those in the middle of a large revision.
+  private static List<Watcher> selectWatchers(
+      SortedMap<Backlog.Spot, Watcher> from, long through, Bounds bounds) {
+    return from.entrySet().stream()
+        .takeWhile(entry -> entry.getKey().next() <= through)
+        .map(entry -> entry.getValue())
+        .filter(watcher -> watcher.unsent() == null)
+        .limit(bounds.watchers())
+        .toList();
+  }
+
+  /// A batch that holds all changes from its start up to revision `through`.
+  private record Piece(List<SharedRevision> revisions, long through) {}
+}

@@ -1,0 +1,88 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.api.mvcc.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+
+/// Sends a watcher's pending events, or blocks the watcher if its stream is not ready. Watch lane
+/// only.
+final class Delivery {
+  private final WatcherTable table;
+  private final SendBudget budget;
+  private final long fragmentBytesMax;
+  private final LongAdder sentEvents = new LongAdder();
+
+  /// @param fragmentBytesMax larger responses are split for watchers that allow fragments
+  Delivery(WatcherTable table, SendBudget budget, long fragmentBytesMax) {
+    this.table = table;
+    this.budget = budget;
+    this.fragmentBytesMax = fragmentBytesMax;
+  }
+
+  /// Returns the total number of events sent. May be called from any thread.
+  long sentEvents() {
+    return sentEvents.sum();
+  }
+
+  /// Sends the watcher's pending events. If its stream is not ready, drops them and blocks the
+  /// watcher at their first revision, from which it catches up later.
+  ///
+  /// @param through the revision for the response header; all the watcher's events up to it are
+  ///     pending or already sent
+  /// @return false if the watcher was blocked
+  boolean flush(Watcher watcher, long through) {
+    if (!watcher.hasPending()) {
+      return true;
+    }
+    if (!canSendTo(watcher)) {
+      table.move(watcher, new WatcherState.Blocked(watcher.firstPendingRevision()));
+      watcher.dropPending();
+      return false;
+    }
+    List<Event> events = watcher.takePending();
+    if (watcher.spec().fragment()) {
+      sendInFragments(watcher, through, events);
+    } else {
+      watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), through, events, false));
+    }
+    sentEvents.add(events.size());
+    return true;
+  }
+
+  /// Whether a watcher may be sent events. If not, its stream is scheduled when that changes.
+  boolean canSendTo(Watcher watcher) {
+    return watcher.stream().isReadyFor(watcher) && budget.tryAdmitEvents(watcher.stream());
+  }
+
+  /// Sends events of a large revision, after [#canSendTo].
+  ///
+  /// @param more whether another fragment follows
+  void sendPart(Watcher watcher, long revision, List<Event> events, boolean more) {
+    watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, more));
+    watcher.markBusy();
+    sentEvents.add(events.size());
+    if (more) {
+      watcher.stream().reserve(watcher);
+    } else {
+      watcher.stream().release(watcher);
+    }
+  }
+
+  private void sendInFragments(Watcher watcher, long revision, List<Event> events) {
+    List<Event> fragment = new ArrayList<>();
+    long bytes = 0;
+    for (Event event : events) {
+      int size = event.getSerializedSize();
+      if (!fragment.isEmpty() && bytes + size > fragmentBytesMax) {
+        watcher.stream()
+            .send(new WatchOutlet.Notice.Events(watcher.id(), revision, fragment, true));
+        fragment = new ArrayList<>();
+        bytes = 0;
+      }
+      fragment.add(event);
+      bytes += size;
+    }
+    watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), revision, fragment, false));
+  }
+}

@@ -1,0 +1,142 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.storage.mvcc.Change;
+import io.coxswain.server.storage.mvcc.ChangeCursor;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// Delivers a revision that is too large for memory, straight from the history. Watch lane only.
+///
+/// One pass finds each watcher's part of the revision. A part that fits into memory is sent whole.
+/// A larger one is sent in fragments, each read when the client has taken the one before.
+///
+/// A client that does not join fragments would resume after the revision if it reconnected between
+/// two of them. Its watcher is cancelled as compacted, which tells it to read its keys again.
+final class LargeRevisions {
+  /// The changes of a large revision that a watcher has not been sent.
+  ///
+  /// @param first the sub-revision of the first unsent change
+  /// @param last the sub-revision of the last change
+  /// @param bytes the memory that the watcher's whole part would take
+  record Part(long first, long last, long bytes) {}
+
+  private final WatcherTable table;
+  private final Delivery delivery;
+  private final PastChanges past;
+  private final long wholeBytesMax;
+  private final long fragmentBytesMax;
+
+  LargeRevisions(
+      WatcherTable table,
+      Delivery delivery,
+      PastChanges past,
+      long wholeBytesMax,
+      long fragmentBytesMax) {
+    this.table = table;
+    this.delivery = delivery;
+    this.past = past;
+    this.wholeBytesMax = wholeBytesMax;
+    this.fragmentBytesMax = fragmentBytesMax;
+  }
+
+  /// Whether changes of this size, as in [SharedRevision#bytesOf], must not be in memory together.
+  boolean isLarge(long bytes) {
+    return bytes > wholeBytesMax;
+  }
+
+  /// Finds each watcher's part of `revision`. Watchers without a matching change advance past it.
+  ///
+  /// @param current the revision up to which live watchers have been served
+  void assignParts(long revision, List<Watcher> watchers, long current) {
+    WatcherGroup interests = new WatcherGroup();
+    watchers.forEach(interests::add);
+    Map<Watcher, Part> parts = new HashMap<>();
+    try (ChangeCursor cursor = past.from(revision)) {
+      while (cursor.next() && cursor.change().revision().main() == revision) {
+        Change change = cursor.change();
+        long position = change.revision().sub();
+        Part one = new Part(position, position, SharedRevision.bytesOf(change));
+        interests.forEachInterestedIn(
+            change.keyValue().getKey(),
+            watcher -> {
+              if (watcher.passesFilters(change.isDelete())) {
+                parts.merge(watcher, one, LargeRevisions::join);
+              }
+            });
+      }
+    }
+    for (Watcher watcher : watchers) {
+      watcher.setUnsent(parts.get(watcher));
+      if (watcher.unsent() == null) {
+        table.advance(watcher, revision + 1, current);
+      }
+    }
+  }
+
+  private static Part join(Part earlier, Part later) {
+    return new Part(earlier.first(), later.last(), earlier.bytes() + later.bytes());
+  }
+
+  /// Sends one response of a watcher's part, or blocks the watcher if its stream is not ready.
+  void sendNext(Watcher watcher, long current) {
+    long revision = watcher.state().next();
+    if (!delivery.canSendTo(watcher)) {
+      table.move(watcher, new WatcherState.Blocked(revision));
+      return;
+    }
+    Part part = Objects.requireNonNull(watcher.unsent());
+    if (isLarge(part.bytes()) && !watcher.spec().fragment() && !watcher.stream().joinsFragments()) {
+      table.remove(watcher);
+      watcher.stream()
+          .send(
+              new WatchOutlet.Notice.Cancelled(
+                  watcher.id(), current, revision + 1, tooLarge(revision)));
+      return;
+    }
+    boolean whole = !watcher.spec().fragment() && !isLarge(part.bytes());
+    long bytesLeft = whole ? Long.MAX_VALUE : fragmentBytesMax;
+    List<Event> events = new ArrayList<>();
+    long previousBytes = 0;
+    Part rest = null;
+    try (ChangeCursor cursor = past.from(revision)) {
+      for (boolean more = cursor.skipTo(revision, part.first());
+          more && isIn(cursor.change(), revision, part);
+          more = cursor.next()) {
+        Change change = cursor.change();
+        if (!watcher.passesFilters(change.isDelete())
+            || !watcher.interval().contains(change.keyValue().getKey())) {
+          continue;
+        }
+        Event event =
+            change.toEvent(
+                watcher.spec().prevKv() && previousBytes < SharedRevision.PREVIOUS_BYTES_MAX);
+        previousBytes += event.getPrevKv().getSerializedSize();
+        bytesLeft -= event.getSerializedSize() + SharedRevision.OVERHEAD_BYTES;
+        if (bytesLeft < 0 && !events.isEmpty()) {
+          rest = new Part(change.revision().sub(), part.last(), part.bytes());
+          break;
+        }
+        events.add(event);
+      }
+    }
+    watcher.setUnsent(rest);
+    delivery.sendPart(watcher, revision, events, rest != null);
+    if (rest == null) {
+      table.advance(watcher, revision + 1, current);
+    }
+  }
+
+  private static boolean isIn(Change change, long revision, Part part) {
+    return change.revision().main() == revision && change.revision().sub() <= part.last();
+  }
+
+  private static String tooLarge(long revision) {
+    return ("the events of revision %d are too large for one response; read the keys again, or"
+            + " create the watch with fragment set and join the fragments")
+        .formatted(revision);
+  }
+}

@@ -1,0 +1,267 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.server.limits.memory.FairPool;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The state of one watch stream. The client's thread adds commands to a bounded inbox and
+/// schedules the stream on the watch lane. All other state is confined to that lane.
+final class OpenStream implements WatchStream {
+  /// The maximum number of pending commands, far more than a client that reads its responses needs.
+  static final int PENDING_COMMANDS_MAX = 4096;
+
+  /// The memory of a pending command, without its keys.
+  private static final int COMMAND_BYTES = 256;
+
+  private record Pending(WatchCommand command, FairPool.Reservation reservation) {}
+
+  private final long number;
+  private final WatchAccount account;
+  private final Holder holder;
+  private final FairPool commands;
+  private final WatchOutlet outlet;
+  private final Consumer<OpenStream> scheduler;
+  private final Ledger memory;
+
+  // Shared with the client's thread. A stream is in the lane's queue at most once.
+  private final ConcurrentLinkedQueue<Pending> inbox = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private volatile boolean closed;
+
+  // Confined to the watch lane.
+  private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+  private Set<Watcher> blocked = new LinkedHashSet<>();
+  private long nextId;
+  private boolean progressScheduled;
+  private long progressDueNanos;
+
+  /// The watcher whose fragments are being sent. Clients join consecutive fragments, so no other
+  /// response may come between them.
+  private @Nullable Watcher reservedFor;
+
+  /// Cancellations of other watchers, held back while the stream is reserved. At most one per
+  /// watcher.
+  private final List<WatchOutlet.Notice> postponed = new ArrayList<>();
+
+  /// @param scheduler queues the stream for the watch lane; not called again until [#clearScheduled()]
+  /// @param memory accounts for the keys of pending commands
+  /// @param commands bounds the pending commands of all streams
+  OpenStream(
+      long number,
+      WatchOutlet outlet,
+      Consumer<OpenStream> scheduler,
+      Ledger memory,
+      FairPool commands) {
+    this.commands = commands;
+    this.account = outlet.account();
+    this.holder = account.holder();
+    this.number = number;
+    this.outlet = outlet;
+    this.scheduler = scheduler;
+    this.memory = memory;
+  }
+
+  @Override
+  public void create(long watchId, WatchSpec spec) {
+    submit(new WatchCommand.Create(watchId, spec));
+  }
+
+  @Override
+  public void cancel(long watchId) {
+    submit(new WatchCommand.Cancel(watchId));
+  }
+
+  @Override
+  public void requestProgress() {
+    submit(new WatchCommand.Progress());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> finish(boolean onlyIfSynced) {
+    CompletableFuture<Boolean> finished = new CompletableFuture<>();
+    try {
+      submit(new WatchCommand.Finish(onlyIfSynced, finished));
+    } catch (TooManyWatchCommands full) {
+      finished.complete(false);
+    }
+    return finished;
+  }
+
+  @Override
+  public void onReady() {
+    schedule();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    schedule();
+  }
+
+  private void submit(WatchCommand command) {
+    FairPool.Reservation reservation = commands.open(holder, outlet::abort);
+    if (waiting.incrementAndGet() > PENDING_COMMANDS_MAX
+        || !reservation.tryResize((long) COMMAND_BYTES + command.bytes())) {
+      waiting.decrementAndGet();
+      throw new TooManyWatchCommands();
+    }
+    memory.reserve(Share.REQUESTS, command.bytes());
+    inbox.add(new Pending(command, reservation));
+    schedule();
+  }
+
+  private void schedule() {
+    if (scheduled.compareAndSet(false, true)) {
+      scheduler.accept(this);
+    }
+  }
+
+  /// Called when the lane starts to process the stream, so that a later command schedules it again.
+  void clearScheduled() {
+    scheduled.set(false);
+  }
+
+  Optional<WatchCommand> pollCommand() {
+    Optional<Pending> pending = Optional.ofNullable(inbox.poll());
+    pending.ifPresent(one -> {
+      waiting.decrementAndGet();
+      memory.release(Share.REQUESTS, one.command().bytes());
+      one.reservation().release();
+    });
+    return pending.map(Pending::command);
+  }
+
+  boolean isSynced() {
+    return watchers.values().stream()
+        .allMatch(watcher -> watcher.state() instanceof WatcherState.Synced);
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /// Whether any response may be sent.
+  boolean isReady() {
+    return reservedFor == null && isOutletReady();
+  }
+
+  boolean isReadyFor(Watcher watcher) {
+    return (reservedFor == null || reservedFor.equals(watcher)) && isOutletReady();
+  }
+
+  boolean isOutletReady() {
+    return outlet.isReady();
+  }
+
+  void send(WatchOutlet.Notice notice) {
+    if (reservedFor == null || reservedFor.id() == notice.watchId()) {
+      outlet.send(notice);
+    } else {
+      postponed.add(notice);
+    }
+  }
+
+  /// Keeps the stream for one watcher until [#release].
+  void reserve(Watcher watcher) {
+    reservedFor = watcher;
+  }
+
+  /// Does nothing unless the stream is reserved for this watcher.
+  void release(Watcher watcher) {
+    if (watcher.equals(reservedFor)) {
+      reservedFor = null;
+      postponed.forEach(outlet::send);
+      postponed.clear();
+      schedule();
+    }
+  }
+
+  void visitWatchers(WatchHub.Visitor visitor) {
+    String client = outlet.client();
+    for (Watcher watcher : watchers.values()) {
+      visitor.visitWatcher(
+          client, watcher.spec().key(), !(watcher.state() instanceof WatcherState.Synced));
+    }
+  }
+
+  long unreadNanos() {
+    return outlet.unreadNanos();
+  }
+
+  boolean joinsFragments() {
+    return outlet.joinsFragments();
+  }
+
+  long unreadBytes() {
+    return outlet.unreadBytes();
+  }
+
+  WatchAccount account() {
+    return account;
+  }
+
+  Holder holder() {
+    return holder;
+  }
+
+  void abort() {
+    outlet.abort();
+  }
+
+  long number() {
+    return number;
+  }
+
+  Map<Long, Watcher> watchers() {
+    return watchers;
+  }
+
+  Set<Watcher> blocked() {
+    return blocked;
+  }
+
+  List<Watcher> takeBlocked() {
+    List<Watcher> taken = new ArrayList<>(blocked);
+    blocked = new LinkedHashSet<>();
+    return taken;
+  }
+
+  /// Returns the next unused watch ID. As in etcd, IDs count up from 0.
+  long chooseId() {
+    while (watchers.containsKey(nextId)) {
+      nextId++;
+    }
+    return nextId++;
+  }
+
+  boolean hasProgressScheduled() {
+    return progressScheduled;
+  }
+
+  void setProgressScheduled(boolean scheduled) {
+    progressScheduled = scheduled;
+  }
+
+  long progressDueNanos() {
+    return progressDueNanos;
+  }
+
+  void setProgressDueNanos(long nanos) {
+    progressDueNanos = nanos;
+  }
+}

@@ -1,0 +1,135 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.FairQueue;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+
+/// Keeps the unread bytes of all streams within [Share#WATCHES]. When the share is full, streams
+/// queue for it. A client that reads nothing meanwhile has its stream reset, and resumes after
+/// reconnecting. Watch lane only.
+///
+/// A holder with a backlog of unread bytes has lower limits than the others, so it cannot delay
+/// their events.
+final class SendBudget {
+  /// How long a client may read nothing while others wait for the bytes that it holds.
+  static final long UNREAD_NANOS_MAX = 10_000_000_000L;
+
+  /// How often the lane checks for freed memory while streams are waiting.
+  private static final long CHECK_INTERVAL_NANOS = 10_000_000;
+
+  /// A holder with this many unread bytes has a backlog.
+  private static final long BACKLOG_BYTES = 256 << 10;
+
+  // Limits in percent of the share. Those for responses to commands are higher, so that a new watch
+  // does not wait behind large events.
+  private static final int EVENTS_WITH_BACKLOG = 75;
+  private static final int RESPONSES_WITH_BACKLOG = 85;
+  private static final int EVENTS = 90;
+  private static final int RESPONSES = 100;
+
+  private final Ledger memory;
+  private final Clock clock;
+  private final Collection<OpenStream> streams;
+  private final FairQueue<OpenStream> waiting = new FairQueue<>();
+
+  /// Unread bytes by holder. Measured only while memory is short, and at most once per
+  /// [#CHECK_INTERVAL_NANOS].
+  private final Map<Holder, Long> unread = new HashMap<>();
+
+  private long measuredNanos;
+  private long nextCheckNanos;
+
+  /// @param streams a live view of the open streams
+  SendBudget(Ledger memory, Clock clock, Collection<OpenStream> streams) {
+    this.streams = streams;
+    this.memory = memory;
+    this.clock = clock;
+  }
+
+  /// Whether a stream may be sent events. If not, it is queued for [#admit()].
+  boolean tryAdmitEvents(OpenStream stream) {
+    return admitOrQueue(stream, EVENTS_WITH_BACKLOG, EVENTS);
+  }
+
+  /// Like [#tryAdmitEvents], for responses to the client's commands.
+  boolean tryAdmitResponses(OpenStream stream) {
+    return admitOrQueue(stream, RESPONSES_WITH_BACKLOG, RESPONSES);
+  }
+
+  /// Dequeues the waiting streams for which there is memory, round-robin by holder.
+  List<OpenStream> admit() {
+    List<OpenStream> admitted = new ArrayList<>();
+    long freeBytes = freeBytesBelow(EVENTS_WITH_BACKLOG);
+    for (OpenStream next = waiting.peek(); freeBytes > 0 && next != null; next = waiting.peek()) {
+      admitted.add(next);
+      waiting.markServed(next.holder(), next);
+      freeBytes -= CatchUp.BATCH_BYTES_MAX;
+    }
+    if (admitted.isEmpty() && !waiting.isEmpty() && freeBytesBelow(EVENTS) > 0) {
+      waiting.holderQueues().stream()
+          .map(SequencedSet::getFirst)
+          .filter(stream -> !hasBacklog(stream.holder()))
+          .findFirst()
+          .ifPresent(admitted::add);
+      admitted.forEach(stream -> waiting.markServed(stream.holder(), stream));
+    }
+    return admitted;
+  }
+
+  void forget(OpenStream stream) {
+    waiting.remove(stream.holder(), stream);
+  }
+
+  /// Returns when the next check is due, or `Long.MAX_VALUE` if no stream is waiting.
+  long nextDueNanos() {
+    return waiting.isEmpty() ? Long.MAX_VALUE : nextCheckNanos;
+  }
+
+  /// Aborts the streams of stalled clients while other streams wait for memory.
+  void abortStalledStreams() {
+    long now = clock.nanoTime();
+    if (waiting.isEmpty() || now - nextCheckNanos < 0) {
+      return;
+    }
+    nextCheckNanos = now + CHECK_INTERVAL_NANOS;
+    if (freeBytesBelow(EVENTS_WITH_BACKLOG) <= 0) {
+      streams.stream()
+          .filter(stream -> stream.unreadNanos() > UNREAD_NANOS_MAX)
+          .forEach(OpenStream::abort);
+    }
+  }
+
+  private long freeBytesBelow(int percent) {
+    return memory.bytesMax(Share.WATCHES) * percent / 100 - memory.used(Share.WATCHES);
+  }
+
+  private boolean hasBacklog(Holder holder) {
+    long now = clock.nanoTime();
+    if (unread.isEmpty() || now - measuredNanos >= CHECK_INTERVAL_NANOS) {
+      measuredNanos = now;
+      unread.clear();
+      streams.forEach(stream -> unread.merge(stream.holder(), stream.unreadBytes(), Long::sum));
+    }
+    return unread.getOrDefault(holder, 0L) >= BACKLOG_BYTES;
+  }
+
+  private boolean admitOrQueue(OpenStream stream, int percentWithBacklog, int percent) {
+    if (freeBytesBelow(percentWithBacklog) > 0
+        || (freeBytesBelow(percent) > 0 && !hasBacklog(stream.holder()))) {
+      return true;
+    }
+    if (waiting.isEmpty()) {
+      nextCheckNanos = clock.nanoTime() + CHECK_INTERVAL_NANOS;
+    }
+    waiting.add(stream.holder(), stream);
+    return false;
+  }
+}

@@ -1,0 +1,103 @@
+package io.coxswain.server.statemachine.watch;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.storage.mvcc.Change;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A revision whose events are created once and shared by all watchers. The lazily created events
+/// are confined to the watch lane. Everything else may be read by any thread.
+final class SharedRevision {
+  /// The object overhead of a change, rounded up.
+  static final int OVERHEAD_BYTES = 200;
+
+  /// The limit on previous values in one revision's events. Further values are omitted as if they
+  /// were compacted. Otherwise, deleting a large range would load all its values at once.
+  static final long PREVIOUS_BYTES_MAX = 4 << 20;
+
+  private final long revision;
+  private final List<Change> changes;
+  private final long bytes;
+  private final @Nullable Event[] plain;
+  private final @Nullable Event[] withPrevious;
+  private long previousBytes;
+
+  SharedRevision(AppliedRevision applied) {
+    this.revision = applied.revision();
+    this.changes = applied.changes();
+    long sum = 0;
+    for (Change change : changes) {
+      sum += bytesOf(change);
+    }
+    this.bytes = sum;
+    this.plain = new Event[changes.size()];
+    this.withPrevious = new Event[changes.size()];
+  }
+
+  static long bytesOf(Change change) {
+    return OVERHEAD_BYTES + change.retainedBytes();
+  }
+
+  long revision() {
+    return revision;
+  }
+
+  /// Returns the approximate memory size.
+  long bytes() {
+    return bytes;
+  }
+
+  int size() {
+    return changes.size();
+  }
+
+  ByteString keyAt(int position) {
+    return changes.get(position).keyValue().getKey();
+  }
+
+  boolean isDeleteAt(int position) {
+    return changes.get(position).isDelete();
+  }
+
+  /// Watch lane only.
+  Event eventAt(int position, boolean previous) {
+    @Nullable Event[] cache = previous ? withPrevious : plain;
+    Event event = cache[position];
+    if (event == null) {
+      event = eventOf(changes.get(position), previous && previousBytes < PREVIOUS_BYTES_MAX);
+      previousBytes += event.getPrevKv().getSerializedSize();
+      cache[position] = event;
+    }
+    return event;
+  }
+
+  /// A previous value that is damaged is left out, as if it were compacted.
+  private static Event eventOf(Change change, boolean previous) {
+    try {
+      return change.toEvent(previous);
+    } catch (UncheckedIOException failure) {
+      if (StateStore.Damaged.findIn(failure).isEmpty()) {
+        throw failure;
+      }
+      return change.toEvent(false);
+    }
+  }
+
+  /// Bytes of previous values that were read for its events. Watch lane only.
+  long previousBytes() {
+    return previousBytes;
+  }
+
+  /// Drops the cached previous values, because [#bytes()] does not count them. They are read again
+  /// if needed. Watch lane only.
+  void dropPreviousValues() {
+    if (previousBytes > 0) {
+      Arrays.fill(withPrevious, null);
+      previousBytes = 0;
+    }
+  }
+}

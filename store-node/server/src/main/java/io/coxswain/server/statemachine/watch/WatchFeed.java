@@ -1,0 +1,14 @@
+package io.coxswain.server.statemachine.watch;
+
+import java.util.List;
+
+/// Receives applied revisions for delivery to watchers. Never blocks.
+public interface WatchFeed {
+
+  /// Publishes new revisions. They must be in order, without gaps, and already visible to readers.
+  void onApplied(List<AppliedRevision> revisions);
+
+  /// Reports that the store has jumped to `revision`, because a snapshot was installed or a
+  /// revision was too large to publish. Watchers catch up from the store's history.
+  void restartAt(long revision);
+}

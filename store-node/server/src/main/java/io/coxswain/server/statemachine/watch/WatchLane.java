@@ -1,0 +1,372 @@
+package io.coxswain.server.statemachine.watch;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.base.lane.Lane;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.limits.memory.FairPool;
+import io.coxswain.server.limits.memory.Holder;
+import io.coxswain.server.limits.memory.Ledger;
+import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.pacing.Pacing;
+import io.coxswain.server.limits.pacing.Work;
+import io.coxswain.server.storage.mvcc.KvReads;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The lane that delivers changes to watchers. The applier appends revisions to the ring, and
+/// client threads queue commands on their streams. Both then wake the lane. The mailbox carries
+/// only wakeups, so a full mailbox loses nothing.
+///
+/// Each turn sends new revisions to synced watchers, processes the scheduled streams, runs one
+/// catch-up step, and sends progress notifications. This order keeps a progress notification from
+/// overtaking an event.
+public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFeed {
+
+  /// The lane's only event, which makes it check for work.
+  public enum Wake {
+    WAKE
+  }
+
+  /// The lane's limits and intervals.
+  ///
+  /// @param ringBytesMax bytes of recent revisions kept in memory
+  /// @param fragmentBytesMax larger responses are split for watchers that allow fragments
+  /// @param progressIntervalNanos the interval between progress notifications to an idle watcher;
+  ///     up to a tenth is added per stream to spread them out
+  public record Settings(long ringBytesMax, long fragmentBytesMax, long progressIntervalNanos) {
+    public Settings {
+      if (ringBytesMax < 1 || fragmentBytesMax < 1 || progressIntervalNanos < 1) {
+        throw new IllegalArgumentException(
+            "watch settings must be >= 1, were %d, %d, %d"
+                .formatted(ringBytesMax, fragmentBytesMax, progressIntervalNanos));
+      }
+    }
+  }
+
+  /// Stream and watcher counts for metrics.
+  ///
+  /// @param streams open streams
+  /// @param watchers all watchers
+  /// @param synced watchers that receive live events
+  public record Counts(int streams, int watchers, int synced) {}
+
+  private static final int STREAMS_PER_TURN = 256;
+
+  /// The most commands processed from one stream in one turn.
+  private static final int COMMANDS_PER_STREAM = 64;
+
+  /// Bytes of new revisions served in one turn.
+  private static final long LIVE_BYTES_PER_TURN = 1 << 20;
+
+  /// While users share the lane, each gets this many live responses in a turn. Its other watchers catch up, with several revisions in a
+  /// response.
+  private static final int SHARED_RESPONSES_PER_TURN = 128;
+
+  /// The estimated CPU time of a live response, most of which is spent on the client's event loop.
+  private static final long RESPONSE_NANOS = 10_000;
+
+  private final Mailbox<Wake> mailbox;
+  private final Pacing pacing;
+  private final Clock clock;
+  private final RevisionRing ring;
+  private final KvReads reads;
+  private final Ledger memory;
+  private final FairPool commands;
+  private final WatcherTable table;
+  private final SendBudget budget;
+  private final Delivery delivery;
+  private final CatchUp catchUp;
+  private final ProgressNotices progress;
+  private final Set<OpenStream> streams = new LinkedHashSet<>();
+  private final AtomicBoolean woken = new AtomicBoolean();
+  private final ConcurrentLinkedQueue<OpenStream> scheduledStreams = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Runnable> visits = new ConcurrentLinkedQueue<>();
+  private final AtomicLong numbers = new AtomicLong();
+  private volatile Counts counts = new Counts(0, 0, 0);
+
+  /// Live watchers have been served up to here.
+  private long current;
+
+  /// When to return to the backlogs of paced users; `Long.MAX_VALUE` if there are none.
+  private long retryNanos = Long.MAX_VALUE;
+
+  /// @param memory bounds the responses that clients have not read
+  public WatchLane(
+      Mailbox<Wake> mailbox,
+      Settings settings,
+      KvReads reads,
+      PastChanges past,
+      Clock clock,
+      Ledger memory,
+      Pacing pacing) {
+    this.pacing = pacing;
+    this.clock = clock;
+    this.mailbox = mailbox;
+    this.reads = reads;
+    this.current = reads.currentRevision();
+    this.ring = new RevisionRing(settings.ringBytesMax(), current);
+    this.memory = memory;
+    this.commands = new FairPool(() -> memory.bytesMax(Share.REQUESTS) / 3);
+    this.table = new WatcherTable(memory, pacing);
+    this.budget = new SendBudget(memory, clock, streams);
+    this.delivery = new Delivery(table, budget, settings.fragmentBytesMax());
+    // Large enough that a write that contains all its values never counts as a large revision.
+    long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
+    LargeRevisions large =
+        new LargeRevisions(table, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
+    this.catchUp = new CatchUp(table, delivery, ring, reads, past, large, pacing);
+    this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
+  }
+
+  @Override
+  public WatchStream open(WatchOutlet outlet) {
+    return new OpenStream(numbers.incrementAndGet(), outlet, this::schedule, memory, commands);
+  }
+
+  @Override
+  public CompletableFuture<Void> visit(Visitor visitor) {
+    return CompletableFuture.runAsync(
+        () -> streams.forEach(stream -> stream.visitWatchers(visitor)),
+        visit -> {
+          visits.add(visit);
+          wake();
+        });
+  }
+
+  @Override
+  public void onApplied(List<AppliedRevision> revisions) {
+    revisions.forEach(ring::append);
+    if (counts.streams() > 0) {
+      // Without streams no wakeup is needed: the first stream wakes the lane, which checks the ring
+      // again after updating the counts.
+      wake();
+    }
+  }
+
+  @Override
+  public void restartAt(long revision) {
+    ring.restart(revision);
+    wake();
+  }
+
+  /// Returns the memory used by the ring of recent revisions. Thread-safe.
+  public long ringBytes() {
+    return ring.bytes();
+  }
+
+  /// Returns the total number of events sent. Thread-safe.
+  public long sentEvents() {
+    return delivery.sentEvents();
+  }
+
+  /// Counts as of the end of the last turn. Thread-safe.
+  public Counts counts() {
+    return counts;
+  }
+
+  @Override
+  public void on(Wake event) {
+    woken.set(false);
+    boolean more = serveLive();
+    more |= processStreams();
+    more |= catchUp.step(current);
+    progress.sendRequested(current);
+    budget.admit().forEach(OpenStream::onReady);
+    for (Runnable visit = visits.poll(); visit != null; visit = visits.poll()) {
+      visit.run();
+    }
+    counts = new Counts(streams.size(), table.watcherCount(), table.synced().size());
+    retryNanos =
+        more || table.hasNoBacklog() ? Long.MAX_VALUE : clock.nanoTime() + Pacing.RETRY_NANOS;
+    if (more || current < ring.last()) {
+      wake();
+    }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return earlier(retryNanos, earlier(progress.nextDueNanos(), budget.nextDueNanos()));
+  }
+
+  private static long earlier(long one, long other) {
+    return one == Long.MAX_VALUE || (other != Long.MAX_VALUE && other - one < 0) ? other : one;
+  }
+
+  @Override
+  public void onDeadline() {
+    if (retryNanos != Long.MAX_VALUE) {
+      retryNanos = Long.MAX_VALUE;
+      wake();
+    }
+    progress.sendDue(current);
+    budget.abortStalledStreams();
+    budget.admit().forEach(OpenStream::onReady);
+  }
+
+  private void schedule(OpenStream stream) {
+    scheduledStreams.add(stream);
+    wake();
+  }
+
+  private void wake() {
+    if (woken.compareAndSet(false, true) && !mailbox.offer(Wake.WAKE)) {
+      // The lane is stopping or its mailbox is full of wakeups, so this one is not needed.
+      woken.set(false);
+    }
+  }
+
+  private boolean serveLive() {
+    if (current + 1 < ring.first()) {
+      table.markAllCatchingUp(streams, current + 1);
+      current = ring.last();
+      return false;
+    }
+    Multiset<Holder> responses = HashMultiset.create();
+    for (SharedRevision revision : ring.read(current + 1, LIVE_BYTES_PER_TURN)) {
+      deliver(revision, responses);
+      current = revision.revision();
+    }
+    return current < ring.last();
+  }
+
+  private void deliver(SharedRevision revision, Multiset<Holder> responses) {
+    List<Watcher> interested = new ArrayList<>();
+    for (int i = 0; i < revision.size(); i++) {
+      int position = i;
+      table
+          .synced()
+          .forEachInterestedIn(
+              revision.keyAt(i),
+              watcher -> {
+                if (watcher.collect(revision, position)) {
+                  interested.add(watcher);
+                }
+              });
+    }
+    boolean shared = table.isShared();
+    for (Watcher watcher : interested) {
+      Holder holder = watcher.stream().holder();
+      if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
+          || pacing.mustWait(holder, Work.WATCH)) {
+        watcher.dropPending();
+        table.move(watcher, new WatcherState.CatchingUp(revision.revision()));
+      } else {
+        delivery.flush(watcher, revision.revision());
+        pacing.charge(holder, Work.WATCH, RESPONSE_NANOS);
+      }
+    }
+    revision.dropPreviousValues();
+  }
+
+  private boolean processStreams() {
+    for (int i = 0; i < STREAMS_PER_TURN; i++) {
+      OpenStream stream = scheduledStreams.poll();
+      if (stream == null) {
+        return false;
+      }
+      stream.clearScheduled();
+      processStream(stream);
+    }
+    return !scheduledStreams.isEmpty();
+  }
+
+  private void processStream(OpenStream stream) {
+    if (stream.isClosed()) {
+      List.copyOf(stream.watchers().values()).forEach(table::remove);
+      while (stream.pollCommand().isPresent()) {
+        // Discard the pending commands, which releases their memory.
+      }
+      progress.forget(stream);
+      budget.forget(stream);
+      streams.remove(stream);
+      return;
+    }
+    streams.add(stream);
+    if (stream.isOutletReady()) {
+      table.unblock(stream);
+    }
+    for (int i = 0; i < COMMANDS_PER_STREAM; i++) {
+      if (!stream.isReady() || !budget.tryAdmitResponses(stream)) {
+        return; // The commands wait until the client reads or memory is free.
+      }
+      Optional<WatchCommand> command = stream.pollCommand();
+      if (command.isEmpty()) {
+        return;
+      }
+      execute(stream, command.get());
+    }
+    stream.onReady(); // More commands may be pending, so schedule the stream again.
+  }
+
+  private void execute(OpenStream stream, WatchCommand command) {
+    switch (command) {
+      case WatchCommand.Create(long watchId, WatchStream.WatchSpec spec) ->
+          create(stream, watchId, spec);
+      case WatchCommand.Cancel(long watchId) -> cancel(stream, watchId, "");
+      case WatchCommand.Progress _ -> progress.request(stream);
+      case WatchCommand.Finish(boolean onlyIfSynced, var closed) -> {
+        if (!onlyIfSynced || stream.isSynced()) {
+          ProgressNotices.sendLast(stream, current);
+          stream.close();
+          processStream(stream); // No event may follow in this turn.
+        }
+        closed.complete(stream.isClosed());
+      }
+    }
+  }
+
+  private void create(OpenStream stream, long wantedId, WatchStream.WatchSpec spec) {
+    long now = ring.last();
+    if (KeyRange.of(spec.key(), spec.rangeEnd()).isEmpty()) {
+      refuse(stream, now, "mvcc: watcher range is empty");
+    } else if (wantedId != 0 && stream.watchers().containsKey(wantedId)) {
+      refuse(stream, now, "mvcc: duplicate watch ID provided on the WatchStream");
+    } else {
+      addWatcher(stream, wantedId, spec, now);
+    }
+  }
+
+  private void addWatcher(OpenStream stream, long wantedId, WatchStream.WatchSpec spec, long now) {
+    long id = wantedId == 0 ? stream.chooseId() : wantedId;
+    long next = spec.startRevision() > 0 ? spec.startRevision() : now + 1;
+    WatcherState state =
+        next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next);
+    Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state);
+    Optional<String> rejection =
+        table.tryAdd(watcher, () -> cancel(stream, id, WireError.TOO_MANY_REQUESTS.text()));
+    if (rejection.isPresent()) {
+      refuse(stream, now, rejection.get());
+      return;
+    }
+    progress.onWatcherAdded(watcher);
+    stream.send(new WatchOutlet.Notice.Created(id, now));
+    if (next < reads.compactedRevision()) {
+      catchUp.cancelCompacted(watcher, reads.compactedRevision());
+    }
+  }
+
+  private static void refuse(OpenStream stream, long revision, String reason) {
+    stream.send(
+        new WatchOutlet.Notice.Cancelled(
+            WatchOutlet.Notice.Cancelled.REFUSED, revision, 0, reason));
+  }
+
+  private void cancel(OpenStream stream, long watchId, String reason) {
+    Watcher watcher = stream.watchers().get(watchId);
+    if (watcher != null) {
+      table.remove(watcher);
+      stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.last(), 0, reason));
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.limits.memory.Holder;
+import java.util.List;
+
+/// Receives the responses of a watch stream (a gRPC stream, a JSON stream, the simulation). Bounded by [#isReady()].
+public interface WatchOutlet {
+
+  /// Whether the client has little enough unread data to be sent more. When this becomes true
+  /// again, the owner calls [WatchStream#onReady()].
+  boolean isReady();
+
+  /// Sends one notice. Called by one thread at a time, in order, and only while the outlet is
+  /// ready, except for cancellations. It must not throw, and does nothing after the client has
+  /// disconnected.
+  void send(Notice notice);
+
+  /// Returns how long sent data has remained unread, or 0 if there is none.
+  long unreadNanos();
+
+  /// The memory that unread notices keep, including events that other streams share.
+  default long unreadBytes() {
+    return 0;
+  }
+
+  /// Whether the client joins fragments even for a watcher that did not ask for them.
+  default boolean joinsFragments() {
+    return false;
+  }
+
+  default WatchAccount account() {
+    return () -> Holder.INTERNAL;
+  }
+
+  /// Resets the stream and drops its unread data. May be called from any thread.
+  void abort();
+
+  /// Returns the client's address for display, or the empty string if it has none.
+  default String client() {
+    return "";
+  }
+
+  /// A response on a watch stream. `revision` goes into its header. For events and progress, all
+  /// events up to that revision have been sent. For other notices, it is the store's current
+  /// revision.
+  sealed interface Notice {
+    long watchId();
+
+    long revision();
+
+    record Created(long watchId, long revision) implements Notice {}
+
+    /// Reports that a watcher has ended or, with the ID [#REFUSED], that it was not created. etcd
+    /// reports the latter as created and cancelled in one response.
+    ///
+    /// @param compactRevision above 0 if a revision that the watcher needs was compacted
+    /// @param reason etcd's error text; empty after a cancel request or a compaction
+    record Cancelled(long watchId, long revision, long compactRevision, String reason)
+        implements Notice {
+      public static final long REFUSED = -1;
+    }
+
+    /// @param events whole revisions, unless they are fragments
+    /// @param fragment whether another fragment of the same response follows
+    record Events(long watchId, long revision, List<Event> events, boolean fragment)
+        implements Notice {
+      public Events {
+        events = List.copyOf(events);
+      }
+    }
+
+    /// Everything up to `revision` has been sent; watch id -1 answers a manual request.
+    record Progress(long watchId, long revision) implements Notice {}
+  }
+}

@@ -1,0 +1,135 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.base.keys.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One watcher of a stream. Confined to the watch lane. Only [WatcherTable] changes its state.
+final class Watcher {
+  /// The memory of a watcher without its keys, rounded up.
+  private static final int OVERHEAD_BYTES = 512;
+
+  private final long id;
+  private final long number;
+  private final OpenStream stream;
+  private final WatchStream.WatchSpec spec;
+  private final KeyRange interval;
+  private WatcherState state;
+
+  /// The events collected in this step and not yet sent. Empty between steps.
+  private List<Event> pending = new ArrayList<>();
+
+  private long firstPendingRevision;
+
+  /// The watcher's unsent part of a large revision, or null.
+  private LargeRevisions.@Nullable Part unsent;
+
+  /// Whether events were sent since the last periodic progress notice.
+  private boolean busy;
+
+  /// @param number unique in the hub, never reused
+  Watcher(long id, long number, OpenStream stream, WatchStream.WatchSpec spec, WatcherState state) {
+    this.id = id;
+    this.number = number;
+    this.stream = stream;
+    this.spec = spec;
+    this.interval = KeyRange.of(spec.key(), spec.rangeEnd());
+    this.state = state;
+  }
+
+  long id() {
+    return id;
+  }
+
+  long number() {
+    return number;
+  }
+
+  OpenStream stream() {
+    return stream;
+  }
+
+  WatchStream.WatchSpec spec() {
+    return spec;
+  }
+
+  /// Returns the approximate memory size.
+  long bytes() {
+    return (long) OVERHEAD_BYTES + spec.key().size() + spec.rangeEnd().size();
+  }
+
+  KeyRange interval() {
+    return interval;
+  }
+
+  WatcherState state() {
+    return state;
+  }
+
+  void setState(WatcherState newState) {
+    state = newState;
+  }
+
+  /// Whether the watcher's filters accept a delete event or, if `delete` is false, a put event.
+  boolean passesFilters(boolean delete) {
+    return delete ? !spec.noDelete() : !spec.noPut();
+  }
+
+  LargeRevisions.@Nullable Part unsent() {
+    return unsent;
+  }
+
+  void setUnsent(LargeRevisions.@Nullable Part part) {
+    unsent = part;
+  }
+
+  /// Records that events were sent, which suppresses the next periodic progress notification.
+  void markBusy() {
+    busy = true;
+  }
+
+  /// Adds an event to the pending events, unless it is filtered out or was already sent.
+  ///
+  /// @return whether it became the first pending event
+  boolean collect(SharedRevision revision, int position) {
+    boolean wanted = passesFilters(revision.isDeleteAt(position));
+    if (!wanted || revision.revision() < state.next()) {
+      return false;
+    }
+    boolean first = pending.isEmpty();
+    if (first) {
+      firstPendingRevision = revision.revision();
+    }
+    pending.add(revision.eventAt(position, spec.prevKv()));
+    return first;
+  }
+
+  boolean hasPending() {
+    return !pending.isEmpty();
+  }
+
+  long firstPendingRevision() {
+    return firstPendingRevision;
+  }
+
+  /// Returns and clears the pending events, and marks the watcher as busy.
+  List<Event> takePending() {
+    List<Event> taken = pending;
+    pending = new ArrayList<>();
+    busy = true;
+    return taken;
+  }
+
+  void dropPending() {
+    pending = new ArrayList<>();
+  }
+
+  /// Returns whether events were sent since the last call.
+  boolean getAndClearBusy() {
+    boolean was = busy;
+    busy = false;
+    return was;
+  }
+}

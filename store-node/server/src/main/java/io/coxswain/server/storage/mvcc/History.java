@@ -1,0 +1,120 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Cursor;
+import io.coxswain.server.base.world.StateStore.Family;
+import io.coxswain.server.storage.mvcc.index.Revision;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads records by revision, through a cache. Thread-safe.
+final class History {
+  private final StateStore store;
+  private final ValueCache cache;
+  private final LongSupplier compacted;
+
+  /// @param compacted supplies the published compacted revision
+  History(StateStore store, ValueCache cache, LongSupplier compacted) {
+    this.store = store;
+    this.cache = cache;
+    this.compacted = compacted;
+  }
+
+  long cachedBytes() {
+    return cache.bytes();
+  }
+
+  /// Caches a key-value that has been written to the store.
+  void addToCache(Revision revision, KeyValue keyValue) {
+    cache.put(revision, keyValue);
+  }
+
+  /// Returns the key-value written at a revision, or null if the store has no such record.
+  @Nullable KeyValue find(Revision revision) {
+    KeyValue cached = cache.get(revision);
+    if (cached != null) {
+      return cached;
+    }
+    try {
+      return decodeAndCache(revision, store.get(Family.HISTORY, keyOf(revision)));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read revision " + revision, e);
+    }
+  }
+
+  /// Returns the key-value written at a revision. The view must contain that record.
+  KeyValue read(StateStore.View view, Revision revision) {
+    KeyValue found = cache.get(revision);
+    try {
+      if (found == null) {
+        found = decodeAndCache(revision, view.get(Family.HISTORY, keyOf(revision)));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read revision " + revision, e);
+    }
+    if (found == null) {
+      throw StateDamage.fault(
+          "revision %s is in the index but not in the history".formatted(revision));
+    }
+    return found;
+  }
+
+  private static byte[] keyOf(Revision revision) {
+    return new HistoryKey(revision, false).encode();
+  }
+
+  private @Nullable KeyValue decodeAndCache(Revision revision, byte @Nullable [] encoded) {
+    if (encoded == null) {
+      return null;
+    }
+    KeyValue keyValue = HistoryRecord.decode(encoded).keyValue();
+    cache.put(revision, keyValue);
+    return keyValue;
+  }
+
+  /// Returns the key-value that a change at revision `main` replaced, as a read at `main - 1`
+  /// would. It is empty if that revision is compacted, even if the record is still on disk.
+  Optional<KeyValue> previous(ByteString key, long main, Revision previous) {
+    if (previous.equals(Revision.NONE) || main - 1 < compacted.getAsLong()) {
+      return Optional.empty();
+    }
+    return previous.main() == main ? valueAt(key, main - 1) : Optional.ofNullable(find(previous));
+  }
+
+  /// The links between records end at a deletion, so only the index finds a key that one transaction has deleted and put again.
+  private Optional<KeyValue> valueAt(ByteString key, long main) {
+    try (StateStore.View view = store.view()) {
+      List<KeysAt.Row> rows =
+          new KeysAt.OfIndex(view, main).nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
+      return rows.stream().findFirst().map(row -> read(view, row.meta().modified()));
+    }
+  }
+
+  /// The superseded-bytes counter at the end of a revision that has not been compacted.
+  long supersededBytesAt(long main) {
+    long superseded = -1;
+    try (StateStore.View view = store.view();
+        Cursor cursor =
+            view.scan(
+                Family.HISTORY,
+                HistoryKey.firstOf(main),
+                Optional.of(HistoryKey.firstOf(main + 1)))) {
+      while (cursor.next()) {
+        superseded = HistoryRecord.decode(cursor.value()).supersededBytes();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read revision " + main, e);
+    }
+    if (superseded < 0) {
+      throw StateDamage.fault("revision %d is not in the history".formatted(main));
+    }
+    return superseded;
+  }
+}

@@ -1,0 +1,92 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Cursor;
+import io.coxswain.server.base.world.StateStore.Family;
+import io.coxswain.server.storage.mvcc.index.Revision;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Reads changes back from the `HISTORY` family.
+final class HistoryCursor implements ChangeCursor {
+  private final History history;
+  private final StateStore.View view;
+  private final Cursor cursor;
+  private @Nullable Change change;
+
+  /// @param view closed together with this cursor
+  /// @param to the last main revision to return
+  HistoryCursor(History history, StateStore.View view, long from, long to) {
+    this.history = history;
+    this.view = view;
+    this.cursor =
+        view.scan(
+            Family.HISTORY,
+            HistoryKey.firstOf(from),
+            Optional.of(HistoryKey.firstOf(Math.max(from, to + 1))));
+  }
+
+  @Override
+  public boolean next() {
+    try {
+      return advanceToChange(cursor.next());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the history", e);
+    }
+  }
+
+  @Override
+  public boolean skipTo(long main, long sub) {
+    try {
+      return advanceToChange(cursor.seek(new HistoryKey(new Revision(main, sub), false).encode()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the history", e);
+    }
+  }
+
+  /// Skips revision markers and loads the next change. Returns false if there is none.
+  private boolean advanceToChange(boolean positioned) throws IOException {
+    change = null;
+    for (boolean more = positioned; more; more = cursor.next()) {
+      HistoryRecord record = HistoryRecord.decode(cursor.value());
+      if (!record.isRevisionMarker()) {
+        change = read(record);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public Change change() {
+    if (change == null) {
+      throw new IllegalStateException("the cursor is not positioned on a change");
+    }
+    return change;
+  }
+
+  @Override
+  public void close() {
+    cursor.close();
+    view.close();
+  }
+
+  private Change read(HistoryRecord record) {
+    HistoryKey at = HistoryKey.decode(cursor.key());
+    long main = at.revision().main();
+    KeyValue keyValue = record.keyValue();
+    ByteString key = keyValue.getKey();
+    if (at.tombstone()) {
+      keyValue = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
+    }
+    // The change must not retain the record, which is a second copy of its value, nor the cursor.
+    Revision previous = record.previous();
+    History source = history;
+    return new Change(
+        at.revision(), at.tombstone(), keyValue, () -> source.previous(key, main, previous));
+  }
+}

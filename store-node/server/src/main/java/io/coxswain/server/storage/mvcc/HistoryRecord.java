@@ -1,0 +1,122 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Family;
+import io.coxswain.server.storage.mvcc.index.KeyMeta;
+import io.coxswain.server.storage.mvcc.index.Revision;
+import io.coxswain.server.storage.mvcc.index.Varints;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
+
+/// A record of the `HISTORY` family, which holds the state of one key at one revision.
+///
+/// It starts with three [Varints] numbers: the main and sub-revision of the record that it
+/// replaced, and the superseded-bytes counter. The `KeyValue` message follows exactly as etcd
+/// stores it, because HashKV covers those bytes.
+final class HistoryRecord {
+  private final Revision previous;
+  private final long supersededBytes;
+  private final byte[] encoded;
+  private final int messageStart;
+
+  private HistoryRecord(Revision previous, long supersededBytes, byte[] encoded, int messageStart) {
+    this.previous = previous;
+    this.supersededBytes = supersededBytes;
+    this.encoded = encoded;
+    this.messageStart = messageStart;
+  }
+
+  static byte[] encode(Revision previous, long supersededBytes, KeyValue keyValue) {
+    Varints header = new Varints(24);
+    header.writeLong(previous.main()).writeLong(previous.sub()).writeLong(supersededBytes);
+    int length = keyValue.getSerializedSize();
+    byte[] encoded = Arrays.copyOf(header.toBytes(), header.size() + length);
+    try {
+      keyValue.writeTo(CodedOutputStream.newInstance(encoded, header.size(), length));
+    } catch (IOException e) {
+      throw new UncheckedIOException("a history record is larger than its computed size", e);
+    }
+    return encoded;
+  }
+
+  /// Writes a record and its entry in the key index.
+  ///
+  /// @param before the key's previous metadata; null if the key did not exist
+  /// @return the updated counters
+  static Counters write(
+      StateStore.Batch batch,
+      Counters countersBefore,
+      byte[] key,
+      @Nullable KeyMeta before,
+      KeyMeta meta,
+      KeyValue stored) {
+    HistoryKey historyKey = new HistoryKey(meta.modified(), meta.isTombstone());
+    int length = HistoryKey.LENGTH + (meta.isTombstone() ? 1 : 0) + meta.storedBytes();
+    long superseded = before == null ? 0 : HistoryKey.LENGTH + before.storedBytes();
+    Counters counters =
+        countersBefore.plusRecord(length, superseded + (meta.isTombstone() ? length : 0));
+    Revision replaced = before == null ? Revision.NONE : before.modified();
+    batch.put(
+        Family.HISTORY, historyKey.encode(), encode(replaced, counters.supersededBytes(), stored));
+    Varints packed = new Varints(32);
+    meta.writeTo(packed);
+    batch.put(Family.KEY_INDEX, IndexKey.encode(key, meta.modified()), packed.toBytes());
+    return counters;
+  }
+
+  static HistoryRecord decode(byte[] encoded) {
+    Varints.Reader in = new Varints.Reader(encoded, 0);
+    Revision previous = new Revision(in.readLong(), in.readLong());
+    long supersededBytes = in.readLong();
+    return new HistoryRecord(previous, supersededBytes, encoded, in.position());
+  }
+
+  /// Returns the revision of the key's previous record, or [Revision#NONE] if the key did not
+  /// exist. Compaction and `prev_kv` follow this pointer instead of searching.
+  Revision previous() {
+    return previous;
+  }
+
+  /// Returns the total size of all records superseded up to this one. That many bytes have been
+  /// freed in total once the store is compacted here.
+  long supersededBytes() {
+    return supersededBytes;
+  }
+
+  /// Parses the stored message. That of a tombstone has only the key.
+  KeyValue keyValue() {
+    try {
+      return KeyValue.parser().parseFrom(encoded, messageStart, storedBytes());
+    } catch (InvalidProtocolBufferException e) {
+      throw StateDamage.fault("a history record is not a KeyValue message");
+    }
+  }
+
+  /// Length of the stored `KeyValue` message.
+  int storedBytes() {
+    return encoded.length - messageStart;
+  }
+
+  /// The stored `KeyValue` message.
+  ByteString message() {
+    return UnsafeByteOperations.unsafeWrap(encoded, messageStart, storedBytes());
+  }
+
+  /// Whether this is a keyless record that only preserves the revision after a restore with
+  /// `--bump-revision`. etcd never compacts the last such marker, and includes it in the hash.
+  boolean isRevisionMarker() {
+    return storedBytes() == 0;
+  }
+
+  void addMessageTo(Checksum checksum) {
+    checksum.update(encoded, messageStart, storedBytes());
+  }
+}

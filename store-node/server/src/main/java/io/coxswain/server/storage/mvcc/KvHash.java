@@ -1,0 +1,97 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Cursor;
+import io.coxswain.server.base.world.StateStore.Family;
+import io.coxswain.server.storage.mvcc.KeysAt.OfIndex;
+import io.coxswain.server.storage.mvcc.index.KeyMeta;
+import io.coxswain.server.storage.mvcc.index.Revision;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Computes HashKV as etcd defines it (server/storage/mvcc/hash.go): a CRC-32C of the bucket name
+/// `key`, followed by the history key and stored message of each record up to a revision.
+///
+/// A record at or below the compacted revision is included only if it is the key's current version
+/// at both the compacted and the hashed revision. If no key exists at the hashed revision, only the
+/// first condition applies, because etcd ignores an empty keep set. Tombstones at or below the
+/// compacted revision are never included. The hash therefore does not depend on how many compacted
+/// records have been deleted.
+final class KvHash {
+  private static final Logger LOG = LoggerFactory.getLogger(KvHash.class);
+
+  private final StateStore.View view;
+  private final Published published;
+  private final long revision;
+  private final boolean noLiveKeys;
+
+  /// @param view must be at least as new as `published`, and contain every record visible to it
+  KvHash(StateStore.View view, Published published, long revision) {
+    this.view = view;
+    this.published = published;
+    this.revision = revision;
+    this.noLiveKeys = keysAt(revision).visit(KeyRange.ALL, _ -> false);
+  }
+
+  int compute() {
+    Milestones progress = Milestones.ofRecords();
+    CRC32C crc = new CRC32C();
+    crc.update("key".getBytes(StandardCharsets.US_ASCII));
+    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(revision + 1));
+    try (Cursor cursor = view.scanUncached(Family.HISTORY, HistoryKey.firstOf(0), end)) {
+      while (cursor.next()) {
+        if (progress.advance(1)) {
+          LOG.atInfo()
+              .addKeyValue("revision", HistoryKey.decode(cursor.key()).revision().main())
+              .addKeyValue("target-revision", revision)
+              .log("still hashing the history");
+        }
+        HistoryRecord record = HistoryRecord.decode(cursor.value());
+        if (isIncluded(HistoryKey.decode(cursor.key()), record)) {
+          crc.update(cursor.key());
+          record.addMessageTo(crc);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the history", e);
+    }
+    return (int) crc.getValue();
+  }
+
+  private boolean isIncluded(HistoryKey at, HistoryRecord record) {
+    if (at.revision().main() > published.compacted() || record.isRevisionMarker()) {
+      return true;
+    }
+    if (at.tombstone()) {
+      return false;
+    }
+    byte[] key = record.keyValue().getKey().toByteArray();
+    KeyMeta latest = published.keys().get(key);
+    if (latest != null && latest.modified().equals(at.revision())) {
+      return true; // still the latest version, so it was current at both revisions
+    }
+    return isCurrentAt(published.compacted(), key, at.revision())
+        && (noLiveKeys || isCurrentAt(revision, key, at.revision()));
+  }
+
+  private boolean isCurrentAt(long main, byte[] key, Revision modified) {
+    return !keysAt(main)
+        .visit(
+            KeyRange.ofKey(ByteString.copyFrom(key)),
+            row -> !row.meta().modified().equals(modified));
+  }
+
+  private KeysAt keysAt(long main) {
+    return main == published.revision()
+        ? new KeysAt.OfTree(published.keys())
+        : new OfIndex(view, main);
+  }
+}

@@ -1,0 +1,400 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Cursor;
+import io.coxswain.server.base.world.StateStore.Family;
+import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.storage.mvcc.index.IndexBytes;
+import io.coxswain.server.storage.mvcc.index.KeyMeta;
+import io.coxswain.server.storage.mvcc.index.KeyTree;
+import io.coxswain.server.storage.mvcc.index.KeyTreeBuilder;
+import io.coxswain.server.storage.mvcc.index.Revision;
+import io.coxswain.server.storage.mvcc.index.Varints;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The multi-version key-value store, built on a state store.
+///
+/// This example, which `MvccStoreLifeTest` runs, shows the records of a key `a` that is put at
+/// revisions 2 and 3, deleted at 4 and put again at 5:
+/// ```
+/// HISTORY    2.0   created 2 version 1             KEY_INDEX  a 5.0   created 5 version 1
+///            3.0   created 2 version 2, was 2.0               a 4.0   deleted
+///            4.0t  deleted, was 3.0                           a 3.0   created 2 version 2
+///            5.0   created 5 version 1                        a 2.0   created 2 version 1
+/// ```
+/// A read at the current revision finds `a 5.0` in the in-memory tree, and the value under `5.0` in
+/// the history. A read at 3 seeks `a 3` in the key index. Compacting at 3 removes 2.0, which 3.0
+/// replaced. Compacting at 4 also removes 3.0, but keeps the tombstone for watchers that start at
+/// 4. Compacting at 5 keeps only 5.0.
+///
+/// A put writes two entries and copies one leaf of the tree. Reading n current keys takes n point
+/// reads by revision, and counting costs O(log n). A read at an older revision either undoes the
+/// later changes in a copy of the tree, or scans the key index over the range, including deleted
+/// keys. A compaction scans the records written since the previous one. Startup scans the key index
+/// once.
+///
+/// There is one writer thread ([KvWrites]) and any number of readers. Readers see the last
+/// published state and hold no lock. They detect a concurrent compaction by a missing record.
+public final class MvccStore implements KvReads, KvWrites {
+  private static final Logger LOG = LoggerFactory.getLogger(MvccStore.class);
+
+  private final StateStore store;
+  private final History history;
+  private final RecentTrees recent;
+  private final Working working;
+  private final OpenScans scans = new OpenScans();
+  private final PageCounts pages = new PageCounts();
+  private final RangeReader currentReader = new RangeReader(this::currentValue, pages);
+  private volatile Published published;
+  private volatile TenantSpace tenantSpace;
+
+  private MvccStore(
+      StateStore store,
+      KeyTreeBuilder loaded,
+      IndexBytes index,
+      Counters counters,
+      long cacheBytesMax,
+      StoreStats stats)
+      throws IOException {
+    KeyTree keys = loaded.build();
+    this.store = store;
+    this.published = Published.of(keys, counters);
+    this.history = new History(store, new ValueCache(cacheBytesMax), () -> published.compacted());
+    this.recent = new RecentTrees(history, index);
+    this.working = new Working(store, history, keys, index, counters, stats);
+    working.tenants().load();
+    this.tenantSpace = working.tenants().publish(keys);
+  }
+
+  /// Opens the MVCC store, reading the whole key index. An empty store starts at revision 1.
+  public static MvccStore open(StateStore store) throws IOException {
+    return open(store, new StoreStats(), MemoryPlan.DEFAULT, LeaseRepair.NONE);
+  }
+
+  /// Like [#open(StateStore)], and adds the store's statistics to `stats`.
+  ///
+  /// @param memory the budget for the key index and the value cache; RocksDB's block cache is
+  ///     separate
+  public static MvccStore open(
+      StateStore store, StoreStats stats, MemoryPlan memory, LeaseRepair leases)
+      throws IOException {
+    Counters counters = Counters.decode(store.get(Family.META, Counters.key()));
+    UnfinishedTxn.remove(store, counters.revision(), leases);
+    IndexBytes index = new IndexBytes(memory);
+    long cacheBytes = memory.cacheBytes() / 2;
+    return new MvccStore(store, load(store, index), index, counters, cacheBytes, stats);
+  }
+
+  private static KeyTreeBuilder load(StateStore store, IndexBytes index) throws IOException {
+    KeyTreeBuilder builder = new KeyTreeBuilder();
+    Milestones progress = Milestones.ofRecords();
+    byte[] first = {};
+    try (StateStore.View view = store.view();
+        Cursor cursor = view.scanUncached(Family.KEY_INDEX, new byte[0], Optional.empty())) {
+      while (cursor.next()) {
+        if (progress.advance(1)) {
+          LOG.atInfo().addKeyValue("records", progress.done()).log("still loading the key index");
+        }
+        byte[] entry = cursor.key();
+        if (first.length > 0 && IndexKey.belongsTo(entry, first)) {
+          continue; // an older revision of the same key
+        }
+        byte[] key = IndexKey.keyOf(entry);
+        first = IndexKey.lowerBound(key);
+        KeyMeta newest = KeyMeta.readFrom(new Varints.Reader(cursor.value(), 0));
+        if (!newest.isTombstone()) {
+          builder.append(key, newest);
+          index.add(key);
+        }
+      }
+    }
+    return builder;
+  }
+
+  @Override
+  public boolean visitSizes(@Nullable ByteString afterKey, SizeVisitor visitor) {
+    KeyRange span = afterKey == null ? KeyRange.ALL : KeyRange.ALL.after(afterKey.toByteArray());
+    return new KeysAt.OfTree(published.keys())
+        .visit(
+            span, row -> visitor.visit(ByteString.copyFrom(row.key()), row.meta().storedBytes()));
+  }
+
+  @Override
+  public long currentRevision() {
+    return published.revision();
+  }
+
+  @Override
+  public long compactedRevision() {
+    return Math.max(0, published.compacted());
+  }
+
+  @Override
+  public boolean wasCompacted() {
+    return published.compacted() >= 0;
+  }
+
+  /// Returns the number of live keys.
+  public long keyCount() {
+    return published.keys().size();
+  }
+
+  /// Returns the approximate memory used by the index of live keys. Thread-safe.
+  public long indexBytes() {
+    return working.index().usedBytes();
+  }
+
+  /// Returns the size of the key-value cache. Thread-safe.
+  public long cachedBytes() {
+    return history.cachedBytes();
+  }
+
+  /// Returns [#logicalBytes()] as of the last publish, which is reported as `dbSize`. Thread-safe.
+  public long publishedBytes() {
+    return published.logicalBytes();
+  }
+
+  /// Whether all compacted records have been deleted. Thread-safe.
+  public boolean isCompactionFinished() {
+    return published.compactionFinished();
+  }
+
+  @Override
+  public RangeAnswer range(RangeQuery query, ReadCost max) {
+    return read(query, (reader, keys, now) -> reader.read(query, keys, now, max));
+  }
+
+  @Override
+  public RangeScan scan(RangeQuery query, long heldBytesMax) {
+    while (true) {
+      Published now = published;
+      requireReadable(query.revision(), now);
+      StateStore.View view = store.view();
+      try {
+        requireNotCompacted(query.revision(), published);
+        if (published.compacted() <= now.revision()) {
+          return scans.add(scan(query, heldBytesMax, now, view));
+        }
+        view.close(); // this state was compacted in the meantime, so retry with the newer one
+      } catch (RuntimeException failed) {
+        view.close();
+        throw failed;
+      }
+    }
+  }
+
+  private RangeScan scan(RangeQuery query, long heldBytesMax, Published now, StateStore.View view) {
+    boolean current = query.revision() <= 0 || query.revision() == now.revision();
+    KeysAt keys = current ? new KeysAt.OfTree(now.keys()) : historicalKeys(view, query, now);
+    return new RangeReader(revision -> history.read(view, revision), pages)
+        .scan(query, keys, now.revision(), heldBytesMax, view);
+  }
+
+  @Override
+  public ReadCost cost(RangeQuery query, ReadCost max) {
+    return read(query, (reader, keys, _) -> reader.cost(query, keys, max));
+  }
+
+  @Override
+  public boolean visit(RangeQuery query, Predicate<KeyValue> visitor) {
+    return read(query, (reader, keys, _) -> reader.visit(query, keys, visitor));
+  }
+
+  @Override
+  public long estimateVisitNanos(RangeQuery query, long nanosMax) {
+    return read(query, (reader, keys, _) -> reader.estimateVisitNanos(query, keys, nanosMax));
+  }
+
+  /// A read operation on the keys of one revision.
+  private interface Reading<T> {
+    /// @param now the store's current revision
+    T read(RangeReader reader, KeysAt keys, long now);
+  }
+
+  private <T> T read(RangeQuery query, Reading<T> reading) {
+    while (true) {
+      Published now = published;
+      requireReadable(query.revision(), now);
+      try {
+        return query.revision() <= 0 || query.revision() == now.revision()
+            ? reading.read(currentReader, new KeysAt.OfTree(now.keys()), now.revision())
+            : readHistorical(query, now, reading);
+      } catch (Overtaken e) {
+        // If this state was compacted during the read, retry with the newer one. Otherwise the
+        // missing record means that the store is corrupt.
+        if (published.compacted() <= now.revision()) {
+          throw StateDamage.fault(
+              "a history record at or before revision %d is missing".formatted(now.revision()));
+        }
+      }
+    }
+  }
+
+  private <T> T readHistorical(RangeQuery query, Published now, Reading<T> reading) {
+    try (StateStore.View view = store.view()) {
+      // A compaction is published before its records are deleted. So if this check passes, the view
+      // contains the revision.
+      requireNotCompacted(query.revision(), published);
+      RangeReader inView = new RangeReader(revision -> history.read(view, revision), pages);
+      return reading.read(inView, historicalKeys(view, query, now), now.revision());
+    }
+  }
+
+  private KeysAt historicalKeys(StateStore.View view, RangeQuery query, Published now) {
+    KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
+    KeyTree then =
+        recent.isCheaperThanIndex(span, query.revision(), now)
+            ? recent.treeAt(view, query.revision(), now)
+            : null;
+    return then == null ? new KeysAt.OfIndex(view, query.revision()) : new KeysAt.OfTree(then);
+  }
+
+  /// Starts a scan of the whole state store.
+  ///
+  /// @param reader takes ownership of the view, and must not throw
+  public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
+    return scans.add(reader.apply(store.view()));
+  }
+
+  /// Closes every scan, so that the state store can be closed.
+  public void closeScans() {
+    scans.closeAll();
+  }
+
+  private KeyValue currentValue(Revision revision) {
+    KeyValue found = history.find(revision);
+    if (found == null) {
+      throw new Overtaken();
+    }
+    return found;
+  }
+
+  private static void requireReadable(long revision, Published now) {
+    if (revision > now.revision()) {
+      throw new RevisionInFuture(revision, now.revision());
+    }
+    requireNotCompacted(revision, now);
+  }
+
+  private static void requireNotCompacted(long revision, Published now) {
+    if (revision > 0 && revision < now.compacted()) {
+      throw new RevisionCompacted(revision, now.compacted());
+    }
+  }
+
+  /// Returns the changes from a revision up to the current one, for a watcher that is catching up.
+  ///
+  /// @param fromRevision the first revision; the cursor is empty if it is above the current one
+  /// @throws RevisionCompacted if it is below the compacted revision
+  public ChangeCursor history(long fromRevision) {
+    Published now = published;
+    StateStore.View view = store.view();
+    try {
+      requireNotCompacted(Math.max(1, fromRevision), published);
+      return new HistoryCursor(history, view, Math.max(0, fromRevision), now.revision());
+    } catch (RuntimeException e) {
+      view.close();
+      throw e;
+    }
+  }
+
+  /// Computes HashKV by reading the whole history up to a revision.
+  ///
+  /// @param revision the last revision to hash; 0 for the current one
+  /// @throws RevisionCompacted if it is below the compacted revision
+  /// @throws RevisionInFuture if it is above the current revision
+  public HashAnswer hash(long revision) {
+    while (true) {
+      Published now = published;
+      try (StateStore.View view = store.view()) {
+        if (published.compacted() != now.compacted()) {
+          continue; // a concurrent compaction may have removed records that the hash needs
+        }
+        if (revision > now.revision()) {
+          throw new RevisionInFuture(revision, now.revision());
+        }
+        requireNotCompacted(revision, now);
+        long hashRevision = revision <= 0 ? now.revision() : revision;
+        int hash = new KvHash(view, now, hashRevision).compute();
+        return new HashAnswer(hash, now.compacted(), hashRevision, now.revision());
+      }
+    }
+  }
+
+  @Override
+  public WriteTxn begin(StateStore.Batch batch) {
+    return working.begin(batch, null);
+  }
+
+  @Override
+  public WriteTxn beginChunked(StateStore.Batch batch, PieceWriter chunkWriter) {
+    return working.begin(batch, chunkWriter);
+  }
+
+  @Override
+  public void compact(long revision) {
+    working.compact(revision);
+  }
+
+  @Override
+  public void skipRevisions(long count) {
+    working.skipRevisions(count);
+  }
+
+  @Override
+  public boolean compactStep(StateStore.Batch batch, int recordsMax) {
+    return working.compactStep(batch, recordsMax);
+  }
+
+  @Override
+  public boolean compactionPending() {
+    return working.compactionPending();
+  }
+
+  @Override
+  public void seal(StateStore.Batch batch) {
+    working.seal(batch);
+  }
+
+  @Override
+  public void publish() {
+    published = working.publish();
+    recent.evictIfStale(published.revision());
+    tenantSpace = working.tenants().publish(published.keys());
+  }
+
+  @Override
+  public TenantAccounts tenantAccounts() {
+    return working.tenants();
+  }
+
+  /// Returns the tenants and their usage as of the last publish. Thread-safe.
+  public TenantSpace tenantSpace() {
+    return tenantSpace;
+  }
+
+  @Override
+  public long logicalBytes() {
+    return working.counters().logicalBytes();
+  }
+
+  /// Signals that compaction deleted a record during a read. It is used for control flow, so it has
+  /// no stack trace.
+  private static final class Overtaken extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Overtaken() {
+      super("the revision was compacted during the read", null, false, false);
+    }
+  }
+}

@@ -1,0 +1,12 @@
+package io.coxswain.server.storage.mvcc;
+
+/// A read that holds a view of the state store while a client consumes it. When the store closes,
+/// it closes the scan from another thread.
+public interface Scan extends AutoCloseable {
+  /// Whether it has released its view.
+  boolean isClosed();
+
+  /// Releases the view. Idempotent.
+  @Override
+  void close();
+}

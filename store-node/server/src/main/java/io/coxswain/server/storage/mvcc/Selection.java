@@ -1,0 +1,250 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
+import io.coxswain.api.etcd.RangeResponse;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.storage.mvcc.KeysAt.Row;
+import io.coxswain.server.storage.mvcc.KvReads.AnswerTooLarge;
+import io.coxswain.server.storage.mvcc.RangeQuery.Filters;
+import io.coxswain.server.storage.mvcc.RangeQuery.Order;
+import io.coxswain.server.storage.mvcc.RangeQuery.Target;
+import io.coxswain.server.storage.mvcc.index.KeyMeta;
+import io.coxswain.server.storage.mvcc.index.Revision;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Applies a query's filters, sort order and limit to the keys of a range, which it receives in key
+/// order. It retains only the keys of the result.
+///
+/// As in etcd (server/etcdserver/txn/range.go), the limit is applied before sorting only for
+/// ascending key order, or for the order `NONE` without filters. With `NONE` and a target other
+/// than the key, the first limit + 1 keys are sorted ascending. Filters apply before the limit.
+final class Selection {
+  /// The heap overhead of a selected row, excluding its key and value.
+  private static final int ROW_BYTES = 100;
+
+  private final RangeQuery query;
+  private final long bytesMax;
+  private final Function<Revision, KeyValue> values;
+  private final boolean byValue;
+  private final boolean limitBeforeSort;
+  private final long limit;
+  private final List<Chosen> inOrder = new ArrayList<>();
+
+  /// The selected rows, with the one that sorts last at the head. Null for ascending key order.
+  private final @Nullable PriorityQueue<Chosen> worstFirst;
+
+  private final Comparator<Chosen> order;
+  private long matching;
+  private long bytes;
+  private long peakBytes;
+
+  /// Whether the values are read later, one at a time. If so, only the data needed for sorting is
+  /// retained, and the serialized size of the result is computed.
+  private final boolean streaming;
+
+  private long messageBytes;
+
+  /// @param value null unless the query sorts by value
+  private record Chosen(long position, Row row, @Nullable KeyValue value) {}
+
+  /// Creates a selection for a result that is built entirely in memory.
+  ///
+  /// @param bytesMax the memory limit for the result
+  /// @param values reads the key and value that were written at a revision
+  Selection(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
+    this(query, bytesMax, values, false);
+  }
+
+  private Selection(
+      RangeQuery query, long bytesMax, Function<Revision, KeyValue> values, boolean streaming) {
+    this.streaming = streaming;
+    this.query = query;
+    this.bytesMax = bytesMax;
+    this.values = values;
+    this.limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
+    this.byValue = query.target() == Target.VALUE;
+    boolean keyOrder = query.target() == Target.KEY && query.order() != Order.DESCENDING;
+    this.limitBeforeSort =
+        keyOrder || (query.order() == Order.NONE && query.filters().equals(Filters.NONE));
+    this.order = order(query);
+    this.worstFirst = keyOrder ? null : new PriorityQueue<>(order.reversed());
+  }
+
+  /// Creates a selection for a result that is streamed.
+  ///
+  /// @param bytesMax the memory limit for sorting
+  static Selection streaming(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
+    return new Selection(query, bytesMax, values, true);
+  }
+
+  /// Considers the next key of the range.
+  ///
+  /// @return whether later keys can still affect the result
+  /// @throws AnswerTooLarge if the selected rows exceed the memory limit
+  boolean offer(Row row) {
+    if (!matches(query.filters(), row.meta())) {
+      return true;
+    }
+    long position = matching++;
+    if (worstFirst == null) {
+      Chosen next = new Chosen(position, row, null);
+      if (position < limit && streaming) {
+        messageBytes += fieldBytes(next);
+      } else if (position < limit) {
+        reserveMemory(next);
+        inOrder.add(next);
+      }
+    } else {
+      offerToHeap(
+          new Chosen(position, row, byValue ? values.apply(row.meta().modified()) : null),
+          worstFirst);
+    }
+    return !limitBeforeSort || matching <= limit;
+  }
+
+  private void offerToHeap(Chosen candidate, PriorityQueue<Chosen> chosen) {
+    if (chosen.size() == limit) {
+      if (order.compare(candidate, chosen.element()) >= 0) {
+        return;
+      }
+      Chosen last = chosen.remove();
+      bytes -= sizeOf(last.row);
+      messageBytes -= streaming ? fieldBytes(last) : 0;
+    }
+    reserveMemory(candidate);
+    messageBytes += streaming ? fieldBytes(candidate) : 0;
+    chosen.add(candidate);
+  }
+
+  private void reserveMemory(Chosen next) {
+    bytes += sizeOf(next.row);
+    peakBytes = Math.max(peakBytes, bytes);
+    if (bytes > bytesMax) {
+      throw new AnswerTooLarge();
+    }
+  }
+
+  /// Returns the heap size of a selected row. Its value counts only if it is needed for sorting or
+  /// for a result that is built in memory.
+  private long sizeOf(Row row) {
+    boolean withValue = byValue || !(query.keysOnly() || streaming);
+    return (long) ROW_BYTES + row.key().length + (withValue ? row.meta().storedBytes() : 0);
+  }
+
+  /// Returns the size of a row in the serialized response.
+  private long fieldBytes(Chosen chosen) {
+    int length =
+        query.keysOnly() ? keyValue(chosen).getSerializedSize() : chosen.row.meta().storedBytes();
+    return CodedOutputStream.computeTagSize(RangeResponse.KVS_FIELD_NUMBER)
+        + CodedOutputStream.computeUInt32SizeNoTag(length)
+        + (long) length;
+  }
+
+  /// Returns the serialized size of the response's `kvs` field. Valid only for a streamed result.
+  long messageBytes() {
+    return messageBytes;
+  }
+
+  /// How many keys have passed the filters.
+  long matchCount() {
+    return matching;
+  }
+
+  boolean sortsByValue() {
+    return byValue;
+  }
+
+  /// Returns the peak memory of the selected rows.
+  long peakBytes() {
+    return peakBytes;
+  }
+
+  /// Whether the limit truncated the result.
+  boolean hasMore() {
+    return matching > limit;
+  }
+
+  /// Returns the selected key-values in the requested order.
+  List<KeyValue> keyValues() {
+    return selectedRows().map(this::keyValue).toList();
+  }
+
+  /// Like [#keyValues()], but loads each key-value on demand.
+  ///
+  /// @param keys the keys that were searched
+  /// @param resumeKeys see [Search#resumeKeys()]
+  Iterator<KeyValue> iterator(KeysAt keys, Queue<byte[]> resumeKeys) {
+    return worstFirst == null
+        ? new InKeyOrder(query, keys, Math.min(matching, limit), resumeKeys, values)
+        : selectedRows().map(this::keyValue).iterator();
+  }
+
+  private Stream<Chosen> selectedRows() {
+    List<Chosen> chosen = inOrder;
+    if (worstFirst != null) {
+      chosen = new ArrayList<>(worstFirst);
+      chosen.sort(order);
+    }
+    return chosen.stream();
+  }
+
+  private KeyValue keyValue(Chosen chosen) {
+    if (chosen.value != null) {
+      return query.keysOnly() ? chosen.value.toBuilder().clearValue().build() : chosen.value;
+    }
+    return read(chosen.row, query.keysOnly(), values);
+  }
+
+  static KeyValue read(Row row, boolean keyOnly, Function<Revision, KeyValue> values) {
+    return keyOnly ? keyOnly(row) : values.apply(row.meta().modified());
+  }
+
+  /// Builds a keys-only result without reading the store. It includes the lease, as etcd does up to
+  /// 3.6: Vitess identifies its locks by lease, and hangs on etcd 3.7, which omits it.
+  private static KeyValue keyOnly(Row row) {
+    return KeyValue.newBuilder()
+        .setKey(UnsafeByteOperations.unsafeWrap(row.key()))
+        .setCreateRevision(row.meta().created())
+        .setModRevision(row.meta().modified().main())
+        .setVersion(row.meta().version())
+        .setLease(row.meta().lease())
+        .build();
+  }
+
+  static boolean matches(Filters filters, KeyMeta meta) {
+    return filters.equals(Filters.NONE)
+        || (within(meta.modified().main(), filters.minMod(), filters.maxMod())
+            && within(meta.created(), filters.minCreate(), filters.maxCreate()));
+  }
+
+  private static boolean within(long revision, long min, long max) {
+    return (min == 0 || revision >= min) && (max == 0 || revision <= max);
+  }
+
+  /// Returns the query's sort order, with ties broken by key order.
+  private static Comparator<Chosen> order(RangeQuery query) {
+    Comparator<Chosen> ascending =
+        switch (query.target()) {
+          case KEY -> Comparator.comparingLong(Chosen::position);
+          case VERSION -> Comparator.comparingLong(each -> each.row.meta().version());
+          case CREATE -> Comparator.comparingLong(each -> each.row.meta().created());
+          case MOD -> Comparator.comparingLong(each -> each.row.meta().modified().main());
+          case VALUE ->
+              Comparator.comparing(
+                  each -> each.value == null ? ByteString.EMPTY : each.value.getValue(),
+                  ByteString.unsignedLexicographicalComparator());
+        };
+    return (query.order() == Order.DESCENDING ? ascending.reversed() : ascending)
+        .thenComparingLong(Chosen::position);
+  }
+}

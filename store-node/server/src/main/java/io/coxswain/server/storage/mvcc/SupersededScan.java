@@ -1,0 +1,62 @@
+package io.coxswain.server.storage.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.base.world.StateStore.Family;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/// Reads from the history how many bytes each change superseded, in steps of bounded size.
+///
+/// It reads only revisions above the compacted one. Compaction never deletes those, so a step
+/// covers the same records on every member.
+final class SupersededScan {
+  /// A step ends with the revision in which it exceeds this cost. Both constants decide the effect of a log entry, so a change to them
+  /// needs a feature level.
+  private static final long STEP_COST = 8 << 20;
+
+  /// The fixed cost of a record, which is added to its size.
+  private static final long RECORD_COST = 1024;
+
+  interface Visitor {
+    void onSuperseded(ByteString key, long revision, long bytes);
+  }
+
+  private SupersededScan() {}
+
+  /// Visits the changes of the next revisions.
+  ///
+  /// @param counters the counters of `store`
+  /// @param after the revision to start after
+  /// @return the last revision that this step covered
+  static long step(StateStore store, Counters counters, long after, Visitor visitor) {
+    long reached = Math.max(after, counters.compacted());
+    long total = counters.compactedBytes();
+    long cost = 0;
+    // Each record holds the store's running total, so the step starts with the total of `after`.
+    byte[] from = HistoryKey.firstOf(Math.max(after, counters.compacted() + 1));
+    try (StateStore.View view = store.view();
+        StateStore.Cursor cursor = view.scanUncached(Family.HISTORY, from, Optional.empty())) {
+      while (cursor.next()) {
+        long revision = HistoryKey.decode(cursor.key()).revision().main();
+        if (revision > reached && cost >= STEP_COST) {
+          return reached;
+        }
+        HistoryRecord record = HistoryRecord.decode(cursor.value());
+        if (revision > after) {
+          reached = revision;
+          cost += RECORD_COST + record.storedBytes();
+          if (record.supersededBytes() > total) {
+            visitor.onSuperseded(
+                record.keyValue().getKey(), revision, record.supersededBytes() - total);
+          }
+        }
+        total = record.supersededBytes();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the history after revision " + reached, e);
+    }
+    return counters.revision();
+  }
+}

@@ -1,0 +1,169 @@
+package io.coxswain.server.storage.mvcc;
+
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.raftpb.StoredTenant;
+import io.coxswain.server.base.keys.KeyRange;
+import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.limits.tenant.Tenants;
+import io.coxswain.server.storage.mvcc.index.IndexBytes;
+import io.coxswain.server.storage.mvcc.index.KeyMeta;
+import io.coxswain.server.storage.mvcc.index.KeyTree;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The usage counters of one tenant. Confined to the applier, except for [#published()].
+///
+/// A record is superseded by the revision that replaces or deletes its key, and a tombstone by its
+/// own revision. The size of a tenant's history is the running total of its superseded bytes, minus
+/// that total at the compacted revision.
+final class TenantAccount {
+  /// The value of `countedTo` once the existing history has been counted. From then on, every
+  /// change updates the total directly.
+  private static final long UP_TO_DATE = Long.MAX_VALUE;
+
+  /// Totals by revision that are not in the state store yet.
+  private final NavigableMap<Long, Long> unwritten = new TreeMap<>();
+
+  private Tenant tenant;
+  private long countedTo;
+  private long keys;
+  private long keyMemory;
+  private long liveBytes;
+  private long total;
+  private long compactedTotal;
+
+  /// The next batch deletes the stored totals up to this revision; 0 if none are obsolete.
+  private long obsoleteUpTo;
+
+  private volatile TenantSpace.Usage published = TenantSpace.Usage.NONE;
+
+  /// An account with all counters at zero.
+  TenantAccount(StoredTenant stored) {
+    tenant = stored.getTenant();
+    countedTo = stored.hasCountedTo() ? stored.getCountedTo() : UP_TO_DATE;
+  }
+
+  static TenantAccount load(
+      StoredTenant stored, StateStore.View view, KeyTree tree, long compacted) {
+    TenantAccount account = new TenantAccount(stored);
+    account.countKeys(tree);
+    account.total = TenantRecords.totalAt(view, account.name(), Long.MAX_VALUE);
+    account.compactedTotal = TenantRecords.totalAt(view, account.name(), Math.max(0, compacted));
+    return account;
+  }
+
+  /// An account whose keys are counted, but whose history is not.
+  static TenantAccount create(Tenant tenant, KeyTree tree) {
+    StoredTenant.Builder stored = StoredTenant.newBuilder().setTenant(tenant);
+    if (tenant.getPrefixesCount() > 0) {
+      stored.setCountedTo(0);
+    }
+    TenantAccount account = new TenantAccount(stored.build());
+    account.countKeys(tree);
+    // Hides the totals of an earlier tenant of this name until the batch has deleted them.
+    account.unwritten.put(0L, 0L);
+    return account;
+  }
+
+  private void countKeys(KeyTree tree) {
+    for (KeyRange range : Tenants.rangesOf(tenant)) {
+      for (KeyTree.Walk walk = tree.walk(range); walk.next(); ) {
+        addLive(1, walk.key().length, walk.meta());
+      }
+    }
+  }
+
+  Tenant tenant() {
+    return tenant;
+  }
+
+  String name() {
+    return tenant.getName();
+  }
+
+  /// @param changed has the same name and covers the same keys
+  void redefine(Tenant changed) {
+    tenant = changed;
+  }
+
+  StoredTenant stored() {
+    StoredTenant.Builder stored = StoredTenant.newBuilder().setTenant(tenant);
+    return (isCounting() ? stored.setCountedTo(countedTo) : stored).build();
+  }
+
+  boolean isCounting() {
+    return countedTo != UP_TO_DATE;
+  }
+
+  /// The last revision that is in the total.
+  long countedTo() {
+    return countedTo;
+  }
+
+  void advanceCount(long reached, long currentRevision) {
+    countedTo = reached == currentRevision ? UP_TO_DATE : Math.max(countedTo, reached);
+  }
+
+  /// Counts a put or a deletion.
+  ///
+  /// @param before null if the key did not exist
+  void recordChange(int keyLength, @Nullable KeyMeta before, KeyMeta after, long supersededBytes) {
+    if (before != null) {
+      addLive(-1, keyLength, before);
+    }
+    if (!after.isTombstone()) {
+      addLive(1, keyLength, after);
+    }
+    if (supersededBytes > 0 && !isCounting()) {
+      addSuperseded(after.modified().main(), supersededBytes);
+    }
+  }
+
+  private void addLive(long sign, int keyLength, KeyMeta meta) {
+    keys += sign;
+    keyMemory += sign * (IndexBytes.OVERHEAD + keyLength);
+    liveBytes += sign * (HistoryKey.LENGTH + meta.storedBytes());
+  }
+
+  /// @param revision not below that of any earlier call
+  void addSuperseded(long revision, long bytes) {
+    total += bytes;
+    unwritten.put(revision, total);
+  }
+
+  void compact(StateStore.View view, long revision) {
+    Map.Entry<Long, Long> recent = unwritten.floorEntry(revision);
+    long totalThen =
+        recent != null ? recent.getValue() : TenantRecords.totalAt(view, name(), revision);
+    if (totalThen != compactedTotal) {
+      compactedTotal = totalThen;
+      obsoleteUpTo = revision;
+    }
+  }
+
+  /// Adds the new totals to a batch, which must be written before the next compaction.
+  void writeTotals(StateStore.Batch batch) {
+    if (obsoleteUpTo > 0) {
+      TenantRecords.deleteTotalsUpTo(batch, name(), obsoleteUpTo);
+      unwritten.headMap(obsoleteUpTo).clear();
+      unwritten.put(obsoleteUpTo, compactedTotal);
+      obsoleteUpTo = 0;
+    }
+    unwritten.forEach((revision, bytes) -> TenantRecords.putTotal(batch, name(), revision, bytes));
+    unwritten.clear();
+  }
+
+  TenantSpace.Usage usage() {
+    return new TenantSpace.Usage(keys, keyMemory, liveBytes, total - compactedTotal, isCounting());
+  }
+
+  void publish() {
+    published = usage();
+  }
+
+  TenantSpace.Usage published() {
+    return published;
+  }
+}

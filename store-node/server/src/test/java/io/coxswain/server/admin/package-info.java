@@ -1,4 +1,0 @@
-@NullMarked
-package io.coxswain.server.admin;
-
-import org.jspecify.annotations.NullMarked;

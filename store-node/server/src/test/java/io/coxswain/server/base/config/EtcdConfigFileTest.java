@@ -1,0 +1,113 @@
+package io.coxswain.server.base.config;
+
+import static io.coxswain.server.base.config.Configs.file;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Configuration files as people have them who ran etcd.
+class EtcdConfigFileTest {
+  @Test
+  void theFileTakesEtcdsShapes() {
+    NodeConfig config =
+        file(
+            """
+            name: 'n1'
+            heartbeat-interval: 20
+            election-timeout: 200
+            watch-progress-notify-interval: 90000000000
+            advertise-client-urls: http://n1:2379
+            discovery:
+            client-transport-security:
+              cert-file:
+              client-cert-auth: false
+            """);
+
+    assertThat(config.timing()).isEqualTo(new NodeConfig.Timing(20, 200, false, false));
+    assertThat(config.features().watchProgressNotifyInterval()).hasSeconds(90);
+  }
+
+  /// Keys and values as in the sample that etcd ships, which asks for no certificate.
+  @Test
+  void theSampleOfEtcdStartsAMember() throws IOException {
+    NodeConfig config = file(Files.readString(Path.of("src/test/resources/config/sample.yml")));
+
+    assertThat(config.dataDir()).isEqualTo("default.etcd");
+    assertThat(config.limits().strictReconfigCheck()).isFalse();
+    assertThat(config.warnings())
+        .anyMatch(line -> line.startsWith("--proxy-failure-wait is accepted and ignored"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n", "no", "No", "off", "false", "False"})
+  void yamlHasManyWordsForNo(String no) {
+    assertThat(file("strict-reconfig-check: " + no).limits().strictReconfigCheck()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"y", "Yes", "On", "TRUE"})
+  void andForYes(String yes) {
+    assertThat(file("recover-quorum: " + yes).bootstrap().recovery())
+        .isEqualTo(NodeConfig.Bootstrap.Recovery.RECOVER_QUORUM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"8e3", "8000.0", "8.0E+3", "0x1f40", "8_000", "'8000'"})
+  void numbersAreThoseOfYaml(String written) {
+    assertThat(file("snapshot-count: " + written).limits().snapshotCount()).isEqualTo(8000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"90000000000", "9e10", "1m30s", "'90s'"})
+  void durationsAreNanosecondsOrText(String written) {
+    assertThat(
+            file("watch-progress-notify-interval: " + written)
+                .features()
+                .watchProgressNotifyInterval())
+        .hasSeconds(90);
+  }
+
+  /// Without them `data-dir: *d` would be a directory called d.
+  @Test
+  void anAliasIsWhatItStandsFor() {
+    NodeConfig config =
+        file(
+            """
+            x: &d /data/etcd
+            base: &base {name: a, snapshot-count: 5, max-learners: 2}
+            more: &more {name: b, max-txn-ops: 7}
+            data-dir: *d
+            snapshot-count: 6
+            <<: [*base, *more]
+            """);
+
+    assertThat(config.dataDir()).isEqualTo("/data/etcd");
+    assertThat(config.name()).isEqualTo("a");
+    assertThat(config.limits().snapshotCount()).isEqualTo(6);
+    assertThat(config.limits().maxLearners()).isEqualTo(2);
+    assertThat(config.limits().maxTxnOps()).isEqualTo(7);
+  }
+
+  @Test
+  void sectionsThatAskForNothingAreNoTls() {
+    NodeConfig config =
+        file(
+            """
+            Name: a
+            client-transport-security: {cert-file: '', client-cert-auth: no, allowed-cn: []}
+            peer-transport-security: {cert-file: "", allowed-hostname: ['']}
+            discovery-config: {endpoints: [], token: ''}
+            listen-peer-urls: ''
+            initial-cluster-state: ''
+            log-level: ''
+            """);
+
+    assertThat(config.name()).isEqualTo("a");
+    assertThat(config.urls()).isEqualTo(file("").urls());
+  }
+}

@@ -1,0 +1,5 @@
+/// Tests of TLS. Start reading at: `TestAuthority`, then `TlsContextsTest`; `process/TlsMemberIT` has whole members.
+@NullMarked
+package io.coxswain.server.base.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,16 @@
+package io.coxswain.server.cluster.timing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class DeadlinesTest {
+  @Test
+  void waitsForWorkOnAllDataGrowWithIt() {
+    Deadlines lan = new Deadlines(Duration.ofSeconds(1));
+    assertThat(lan.snapshotCheck(1000)).isEqualTo(lan.snapshotIdleTimeout());
+    assertThat(lan.snapshotCheck(20L << 30)).isGreaterThan(Duration.ofMinutes(30));
+    assertThat(lan.hash(2, Duration.ofMinutes(2))).isGreaterThan(Duration.ofMinutes(8));
+  }
+}

@@ -1,0 +1,90 @@
+package io.coxswain.server.statemachine.watch;
+
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.limits.memory.Holder;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A client that writes down what it hears, and takes only so many notices before it wants a pause.
+final class RecordingOutlet implements WatchOutlet {
+  private final List<Notice> heard = new ArrayList<>();
+  private int room = Integer.MAX_VALUE;
+
+  private boolean joinsFragments;
+  private Holder holder = Holder.INTERNAL;
+
+  static RecordingOutlet ofUser(String user) {
+    RecordingOutlet outlet = new RecordingOutlet();
+    outlet.holder = Holder.user(user);
+    return outlet;
+  }
+
+  static RecordingOutlet ofGoClient() {
+    RecordingOutlet outlet = new RecordingOutlet();
+    outlet.joinsFragments = true;
+    return outlet;
+  }
+
+  @Override
+  public boolean joinsFragments() {
+    return joinsFragments;
+  }
+
+  @Override
+  public WatchAccount account() {
+    return () -> holder;
+  }
+
+  /// Takes `notices` more, then is not ready.
+  void takeOnly(int notices) {
+    room = notices;
+  }
+
+  @Override
+  public boolean isReady() {
+    return room > 0;
+  }
+
+  @Override
+  public long unreadNanos() {
+    return 0;
+  }
+
+  @Override
+  public void abort() {
+    throw new AssertionError("nothing waits here");
+  }
+
+  @Override
+  public void send(Notice notice) {
+    heard.add(notice);
+    room--;
+  }
+
+  List<Notice> heard() {
+    return heard;
+  }
+
+  /// What was heard since this was last called.
+  List<Notice> takeHeard() {
+    List<Notice> taken = List.copyOf(heard);
+    heard.clear();
+    return taken;
+  }
+
+  /// All events of a watcher as `revision key`, deletions with a minus, in the order heard.
+  List<String> eventsOf(long watchId) {
+    return heard.stream()
+        .filter(Notice.Events.class::isInstance)
+        .map(Notice.Events.class::cast)
+        .filter(notice -> notice.watchId() == watchId)
+        .flatMap(notice -> notice.events().stream())
+        .map(RecordingOutlet::describe)
+        .toList();
+  }
+
+  static String describe(Event event) {
+    String sign = event.getType() == Event.EventType.DELETE ? "-" : "";
+    return event.getKv().getModRevision() + " " + sign + event.getKv().getKey().toStringUtf8();
+  }
+}

@@ -1,5 +1,0 @@
-/// Tests of TLS. Start reading at: `TestAuthority`, then `TlsContextsTest`; `process/TlsMemberIT` has whole members.
-@NullMarked
-package io.coxswain.server.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Contract tests for the interfaces in `world`, run on both the production and the simulated implementations.
-/// Start reading at `StateStoreContract`.
-@NullMarked
-package io.coxswain.server.world;
-
-import org.jspecify.annotations.NullMarked;
