@@ -98,7 +98,7 @@ class ProjectTest(unittest.TestCase):
         self.assertEqual(self.selected("docs/runbooks/more-memory.md"), {"e2e/MoreMemory"})
 
     def test_the_operator_selects_no_test_of_the_member(self) -> None:
-        selected = self.selected("operator/src/main/java/io/coxswain/operator/plan/GrowVolumes.java")
+        selected = self.selected("operator/src/main/java/io/coxswain/operator/plan/volume/GrowVolumes.java")
         self.assertLessEqual({"maven/full/operator", "e2e/FirstLight", "e2e/VolumeExpansion"}, selected)
         self.assertEqual({name for name in selected if name.startswith("fault/") or name == "maven/full/server"}, set())
 

@@ -2,6 +2,7 @@ package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.operator.assess.rollout.StoreFlags;
 import io.coxswain.operator.view.Fingerprint;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.user.Logins;

@@ -1,6 +1,9 @@
 package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.operator.assess.membership.ConnectedQuorum;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;

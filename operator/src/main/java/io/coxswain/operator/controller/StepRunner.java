@@ -1,8 +1,8 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
-import io.coxswain.operator.assess.ClientDrain;
 import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.assess.membership.ClientDrain;
 import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.decision.TaskAnswer;

@@ -1,8 +1,8 @@
 package io.coxswain.operator.decision;
 
-import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;

@@ -1,12 +1,12 @@
 package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.MadeFrom;
-import io.coxswain.operator.assess.OutOfReach;
-import io.coxswain.operator.assess.Rollout;
-import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.assess.rollout.Rollout;
+import io.coxswain.operator.assess.volume.Expansions;
+import io.coxswain.operator.assess.volume.OutOfReach;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.StatefulSetView;

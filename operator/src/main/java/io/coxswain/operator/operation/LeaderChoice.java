@@ -1,7 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
-import io.coxswain.operator.assess.SickMembers;
+import io.coxswain.operator.assess.membership.SickMembers;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.Tuning;

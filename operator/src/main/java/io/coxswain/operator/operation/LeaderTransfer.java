@@ -1,7 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.operator.assess.SickMembers;
+import io.coxswain.operator.assess.membership.SickMembers;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;

@@ -2,7 +2,7 @@ package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.ReplacementStatus;
-import io.coxswain.operator.assess.LostData;
+import io.coxswain.operator.assess.volume.LostData;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.view.ClusterView;

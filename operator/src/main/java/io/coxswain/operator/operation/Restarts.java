@@ -1,9 +1,9 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.QuorumMath;
-import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.rollout.Rollout;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;

@@ -1,9 +1,9 @@
 package io.coxswain.operator.operation;
 
-import io.coxswain.operator.assess.BrokenLink;
-import io.coxswain.operator.assess.ConnectedQuorum;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.MaintenanceWindow;
+import io.coxswain.operator.assess.membership.BrokenLink;
+import io.coxswain.operator.assess.membership.ConnectedQuorum;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.rollout.MaintenanceWindow;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.ClusterView;

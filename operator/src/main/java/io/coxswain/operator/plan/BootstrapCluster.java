@@ -1,13 +1,14 @@
 package io.coxswain.operator.plan;
 
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.plan.volume.Adoption;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.StatefulSetView;

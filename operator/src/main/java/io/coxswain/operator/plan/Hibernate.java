@@ -1,6 +1,6 @@
 package io.coxswain.operator.plan;
 
-import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.assess.membership.LastKnownList;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Handles `replicas: 0` by stopping all members at once. The member list and the PVCs are kept, so
-/// any other replica count resumes the same cluster ([KeepAPodForEveryMember]).
+/// any other replica count resumes the same cluster ([io.coxswain.operator.plan.membership.KeepAPodForEveryMember]).
 final class Hibernate implements Rule {
   private static final int REPLICAS_MAX = 9;
 

@@ -5,6 +5,7 @@ import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.plan.volume.Adoption;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.RetainedSecret;

@@ -2,7 +2,7 @@ package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.MadeFrom;
-import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;

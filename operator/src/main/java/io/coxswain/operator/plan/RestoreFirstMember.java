@@ -4,7 +4,7 @@ import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
 import io.coxswain.crd.v1alpha1.RestoreStatusBuilder;
 import io.coxswain.operator.assess.MadeFrom;
-import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Staging;

@@ -1,8 +1,8 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.StoreFlags;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.rollout.StoreFlags;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;

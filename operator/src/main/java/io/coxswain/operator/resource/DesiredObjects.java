@@ -1,10 +1,10 @@
 package io.coxswain.operator.resource;
 
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PlanSettings;
-import io.coxswain.operator.assess.RecreatedVolumes;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.volume.LostData;
+import io.coxswain.operator.assess.volume.RecreatedVolumes;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;

@@ -3,7 +3,7 @@ package io.coxswain.operator.resource;
 import io.coxswain.crd.v1alpha1.ImageSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.MadeFrom;
-import io.coxswain.operator.assess.PodRevision;
+import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ContainerMark;

@@ -2,8 +2,8 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.ImageSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
-import io.coxswain.operator.assess.StoreFlags;
 import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.assess.rollout.StoreFlags;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.OwnContainer;

@@ -1,8 +1,8 @@
 package io.coxswain.operator.site;
 
-import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;

@@ -2,13 +2,13 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.SiteSpec;
-import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.FailedEntries;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.NewerFormat;
-import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.assess.SiteConflicts;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.CorruptAlarms;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.rollout.NewerFormat;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Standbys;

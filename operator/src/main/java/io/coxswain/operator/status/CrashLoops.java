@@ -1,7 +1,7 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.membership.QuorumMath;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;

@@ -1,10 +1,10 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.operator.assess.CorruptAlarms;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.NewerFormat;
-import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.CorruptAlarms;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.rollout.NewerFormat;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.MemberStatusBuilder;
-import io.coxswain.operator.assess.RecreatedVolumes;
+import io.coxswain.operator.assess.volume.RecreatedVolumes;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;

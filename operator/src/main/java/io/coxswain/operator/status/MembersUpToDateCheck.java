@@ -1,8 +1,8 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.operator.assess.Rollout;
-import io.coxswain.operator.assess.VersionGuard;
-import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.assess.rollout.Rollout;
+import io.coxswain.operator.assess.rollout.VersionGuard;
+import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;

@@ -1,6 +1,6 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.membership.QuorumMath;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.HealthFindings;
 import io.coxswain.operator.storeclient.MemberReport;

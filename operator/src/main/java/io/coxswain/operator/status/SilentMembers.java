@@ -1,9 +1,9 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PodTrouble;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.volume.LostData;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Comparator;

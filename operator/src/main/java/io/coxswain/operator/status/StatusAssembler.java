@@ -3,7 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
-import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Standbys;

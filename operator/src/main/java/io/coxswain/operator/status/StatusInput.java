@@ -1,6 +1,6 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;

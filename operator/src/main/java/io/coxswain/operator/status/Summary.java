@@ -1,10 +1,10 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.TimingSpec;
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.rollout.NewerFormat;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;

@@ -1,9 +1,9 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.ByteSize;
-import io.coxswain.operator.assess.Expansions;
-import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.assess.volume.Expansions;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Step;

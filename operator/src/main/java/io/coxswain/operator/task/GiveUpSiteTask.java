@@ -2,8 +2,8 @@ package io.coxswain.operator.task;
 
 import io.coxswain.api.site.RegisteredSite;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;

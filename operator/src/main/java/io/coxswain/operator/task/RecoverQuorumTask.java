@@ -5,13 +5,13 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.LastKnownList;
-import io.coxswain.operator.assess.LostData;
-import io.coxswain.operator.assess.NewerFormat;
-import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.assess.Sites;
-import io.coxswain.operator.assess.TerminatingVolumes;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.rollout.NewerFormat;
+import io.coxswain.operator.assess.volume.LostData;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Starts a quorum recovery ([io.coxswain.operator.plan.RecoverQuorum]), by default from the member
+/// Starts a quorum recovery ([io.coxswain.operator.plan.membership.RecoverQuorum]), by default from the member
 /// with the most up-to-date log. The responding members must be too few for a quorum. Every
 /// unresponsive voter must be known not to serve, because it could otherwise serve clients
 /// alongside the survivor.

@@ -5,10 +5,10 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec.ReplaceMember;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
-import io.coxswain.operator.assess.CorruptAlarms;
-import io.coxswain.operator.assess.Health;
-import io.coxswain.operator.assess.QuorumMath;
-import io.coxswain.operator.assess.TerminatingVolumes;
+import io.coxswain.operator.assess.membership.CorruptAlarms;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Replaces a member, healthy or not, and discards its data. After the member is removed,
-/// [io.coxswain.operator.plan.FinishRemoval] deletes its PVC and pod, and
-/// [io.coxswain.operator.plan.ScaleByOne] adds a new member. The task records the old member's ID,
+/// [io.coxswain.operator.plan.membership.FinishRemoval] deletes its PVC and pod, and
+/// [io.coxswain.operator.plan.membership.ScaleByOne] adds a new member. The task records the old member's ID,
 /// which is never reused, so it cannot remove the replacement.
 record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
   /// With fewer voters, only one copy would remain while the new member catches up.

@@ -4,7 +4,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec.Restart;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
-import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;

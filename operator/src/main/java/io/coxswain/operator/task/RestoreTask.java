@@ -8,7 +8,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.Sites;
-import io.coxswain.operator.assess.TerminatingVolumes;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.RestoreTime;

@@ -1,6 +1,6 @@
 package io.coxswain.operator.tenant;
 
-import io.coxswain.operator.assess.FeatureLevels;
+import io.coxswain.operator.assess.rollout.FeatureLevels;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.storeclient.Tenant;
 import io.coxswain.operator.storeclient.TenantChange;

@@ -1,7 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.PodSpec;
-import io.coxswain.operator.assess.NodeRules;
+import io.coxswain.operator.assess.volume.NodeRules;
 import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.Platform;

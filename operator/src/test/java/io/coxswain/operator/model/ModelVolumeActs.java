@@ -1,7 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.operator.assess.ByteSize;
-import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.view.VolumeExpansion;

@@ -4,7 +4,7 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.MadeFrom;
-import io.coxswain.operator.assess.PodRevision;
+import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.StatefulSets;

@@ -13,6 +13,7 @@ import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelResizer;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.plan.volume.VolumeScenario;
 import io.coxswain.operator.view.ObjectView;
 import java.util.List;
 import java.util.Optional;

@@ -17,6 +17,7 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelTenants;
 import io.coxswain.operator.model.ModelUsers;
+import io.coxswain.operator.plan.rollout.UpgradeScenario;
 import io.coxswain.operator.storeclient.Tenant;
 import io.coxswain.operator.view.ObjectView;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.coxswain.operator.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.PodSpec;
-import io.coxswain.operator.assess.PodRevision;
+import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.view.ClusterView;

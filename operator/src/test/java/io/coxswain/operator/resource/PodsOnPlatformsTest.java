@@ -9,7 +9,7 @@ import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.crd.v1alpha1.ScratchSpec;
-import io.coxswain.operator.assess.PodRevision;
+import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.CompactionSpec;
 import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
-import io.coxswain.operator.assess.PodRevision;
+import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;

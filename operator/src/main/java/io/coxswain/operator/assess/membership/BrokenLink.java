@@ -1,0 +1,38 @@
+package io.coxswain.operator.assess.membership;
+
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Two voters between which connections fail or entries do not arrive. The leader's view of [Health] does not show this for two followers.
+///
+/// Only a report counts. A link that no responding member reports on is not broken.
+public record BrokenLink(MemberId from, MemberId to) {
+  /// The broken links among these voters.
+  public static List<BrokenLink> among(ClusterView view, Set<MemberId> voters) {
+    return view.listedReports()
+        .flatMap(report -> Stream.concat(disconnected(report), diagnosed(report)))
+        .filter(link -> voters.contains(link.from) && voters.contains(link.to))
+        .distinct()
+        .toList();
+  }
+
+  boolean connects(MemberId one, MemberId other) {
+    return (from.equals(one) && to.equals(other)) || (from.equals(other) && to.equals(one));
+  }
+
+  private static Stream<BrokenLink> disconnected(MemberReport report) {
+    return report.links().stream()
+        .filter(link -> !link.connected())
+        .map(link -> new BrokenLink(report.memberId(), link.memberId()));
+  }
+
+  private static Stream<BrokenLink> diagnosed(MemberReport report) {
+    return report.health().reported().getBrokenLinksList().stream()
+        .map(
+            pair -> new BrokenLink(new MemberId(pair.getOneId()), new MemberId(pair.getOtherId())));
+  }
+}

@@ -1,0 +1,72 @@
+package io.coxswain.operator.assess.membership;
+
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.operator.storeclient.HealthFindings;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The members that must not be counted on or made the leader, by the members' latest reports. Empty without a confirmed leader.
+public final class SickMembers {
+  private SickMembers() {}
+
+  /// The followers that say that they are sick, to the operator or to another member.
+  static Set<MemberId> followers(ClusterView view) {
+    Set<String> names =
+        findings(view).stream()
+            .filter(finding -> HealthFindings.SICKNESSES.contains(finding.getCause()))
+            .map(Finding::getCulprit)
+            .collect(Collectors.toSet());
+    return followersThat(view, member -> names.contains(member.name()));
+  }
+
+  /// The followers from which the members would move leadership away again. A wrong MTU counts before it has blocked an entry.
+  public static Set<MemberId> ineligible(ClusterView view) {
+    // A sick member cannot tell its own fault from those of the others.
+    Set<MemberId> reported =
+        view.listedReports()
+            .filter(report -> !report.health().isSick())
+            .flatMap(report -> report.health().reported().getIneligibleIdsList().stream())
+            .map(MemberId::new)
+            .collect(Collectors.toSet());
+    List<Finding> findings = findings(view);
+    long ofLeader =
+        view.confirmedLeader()
+            .map(leader -> wrongMtus(findings, leader.report().name()))
+            .orElse(0L);
+    return followersThat(
+        view,
+        member ->
+            reported.contains(member.memberId()) || wrongMtus(findings, member.name()) > ofLeader);
+  }
+
+  private static long wrongMtus(List<Finding> findings, String member) {
+    return findings.stream()
+        .filter(finding -> finding.getCause().equals(HealthFindings.WRONG_MTU))
+        .filter(finding -> HealthFindings.culprits(finding).contains(member))
+        .count();
+  }
+
+  private static List<Finding> findings(ClusterView view) {
+    return HealthFindings.union(view.listedReports().map(report -> report.health().reported()));
+  }
+
+  private static Set<MemberId> followersThat(
+      ClusterView view, Predicate<MemberReport.Listed> matches) {
+    return view.confirmedLeader().stream()
+        .flatMap(leader -> others(leader.report()))
+        .filter(matches)
+        .map(MemberReport.Listed::memberId)
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<MemberReport.Listed> others(MemberReport report) {
+    return report.membership().members().stream()
+        .filter(member -> !member.memberId().equals(report.memberId()));
+  }
+}

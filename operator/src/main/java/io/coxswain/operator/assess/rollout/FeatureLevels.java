@@ -1,0 +1,73 @@
+package io.coxswain.operator.assess.rollout;
+
+import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
+import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The feature levels of a cluster, from its members' reports and from the status for those that do not respond.
+public final class FeatureLevels {
+  private FeatureLevels() {}
+
+  /// The level in the status, unless the leader belongs to another cluster: a restore can lower the level.
+  public static Optional<FeatureLevelStatus> recorded(ClusterView view) {
+    return Optional.ofNullable(view.status().version())
+        .map(VersionStatus::featureLevel)
+        .filter(_ -> Objects.equals(clusterId(view), view.status().clusterId()));
+  }
+
+  /// The highest level that was seen in force; empty if none was.
+  public static Optional<Integer> inForce(ClusterView view) {
+    return Stream.concat(
+            view.pods().keySet().stream()
+                .flatMap(pod -> report(view, pod).stream())
+                .map(report -> report.featureLevel().inForce()),
+            recorded(view).map(FeatureLevelStatus::current).stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  /// Whether [#inForce] is up to date: a leader confirms it, or the operator has not begun to raise the recorded level.
+  static boolean isCertain(ClusterView view) {
+    return view.confirmedLeader().isPresent()
+        || recorded(view).filter(level -> !Boolean.TRUE.equals(level.raising())).isPresent();
+  }
+
+  /// The highest level that all members support; empty if that is unknown.
+  public static Optional<Integer> supported(ClusterView view) {
+    Optional<Integer> before = recorded(view).map(FeatureLevelStatus::supported);
+    boolean complete = allRespond(view);
+    if (!complete && before.isEmpty()) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            Stream.concat(
+                    view.membersByPod().keySet().stream()
+                        .flatMap(pod -> report(view, pod).stream()),
+                    view.remoteReports())
+                .map(report -> report.featureLevel().supported()),
+            before.filter(_ -> !complete).stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  /// Whether every member and learner in the confirmed list has responded.
+  public static boolean allRespond(ClusterView view) {
+    return view.membership().isPresent()
+        && view.remoteReports().count() == view.membersElsewhere().size()
+        && view.membersByPod().keySet().stream().allMatch(pod -> report(view, pod).isPresent());
+  }
+
+  private static Optional<MemberReport> report(ClusterView view, String pod) {
+    return view.report(pod).filter(report -> report.clusterId().toString().equals(clusterId(view)));
+  }
+
+  private static @Nullable String clusterId(ClusterView view) {
+    return view.confirmedLeader()
+        .map(leader -> leader.report().clusterId().toString())
+        .orElse(view.status().clusterId());
+  }
+}

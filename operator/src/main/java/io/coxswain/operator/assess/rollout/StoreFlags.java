@@ -1,0 +1,84 @@
+package io.coxswain.operator.assess.rollout;
+
+import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.storeclient.SiteRecord;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.GenesisView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The settings of `spec.store` and `spec.site` that a member reads only when it starts.
+public final class StoreFlags {
+  private static final String CORRUPT_CHECK_TIME = "--corrupt-check-time=";
+  private static final String DEFAULT_CHECK_INTERVAL = "1h";
+  private static final String NO_REDIRECT = "--redirect-clients=false";
+  private static final Release FIRST_WITH_REDIRECT = new Release(0, 4);
+
+  private StoreFlags() {}
+
+  /// The flags that the spec sets. A change of them restarts the members.
+  public static List<String> requested(StoreClusterSpec spec) {
+    Optional<StoreSpec> store = Optional.ofNullable(spec.store());
+    return Stream.of(
+            store.map(StoreSpec::corruptionCheckInterval).map(CORRUPT_CHECK_TIME::concat),
+            store.map(StoreSpec::maxRequestBytes).map(bytes -> "--max-request-bytes=" + bytes),
+            store.map(StoreSpec::maxTxnOps).map(operations -> "--max-txn-ops=" + operations),
+            store
+                .map(StoreSpec::watchProgressNotifyInterval)
+                .map("--watch-progress-notify-interval="::concat),
+            store.map(StoreSpec::redirectClients).filter(on -> !on).map(_ -> NO_REDIRECT))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /// The requested flags, and the defaults in which a StoreCluster differs from a plain member.
+  public static List<String> of(ClusterView view) {
+    List<String> flags = new ArrayList<>(requested(view.spec()));
+    if (release(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
+      flags.remove(NO_REDIRECT); // The member would exit on an unknown flag.
+    }
+    flags.addAll(site(view));
+    if (checksCorruptionByDefault(view)
+        && flags.stream().noneMatch(flag -> flag.startsWith(CORRUPT_CHECK_TIME))) {
+      flags.add(CORRUPT_CHECK_TIME + DEFAULT_CHECK_INTERVAL);
+    }
+    return flags;
+  }
+
+  /// The flags of `spec.site`, unless a member would refuse them: in a version without sites, or while it accepts plaintext.
+  static List<String> site(ClusterView view) {
+    SiteSpec site = view.spec().site();
+    if (site == null || Encryption.wanted(view).acceptsPlaintext() || lacksSites(view)) {
+      return List.of();
+    }
+    String role =
+        switch (site.wantedRole()) {
+          case FULL -> "full";
+          case PREFERRED -> "preferred";
+          case TIE_BREAKER -> "tie-breaker";
+        };
+    return List.of("--site=" + site.name(), "--site-role=" + role);
+  }
+
+  private static boolean lacksSites(ClusterView view) {
+    return release(view)
+        .filter(release -> release.lacksFeatureLevel(SiteRecord.FEATURE_LEVEL))
+        .isPresent();
+  }
+
+  private static Optional<Release> release(ClusterView view) {
+    return Optional.ofNullable(view.status().version())
+        .map(WantedVersion::inImage)
+        .flatMap(Release::parse);
+  }
+
+  /// True only for clusters that were created with the check: the CORRUPT alarm stops a cluster, which no upgrade may cause.
+  public static boolean checksCorruptionByDefault(ClusterView view) {
+    return view.genesis().map(GenesisView::checksCorruption).orElseGet(() -> !view.hasFormed());
+  }
+}

@@ -1,0 +1,105 @@
+package io.coxswain.operator.assess.rollout;
+
+import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.crd.v1alpha1.VersionStatus.Defaults;
+import io.coxswain.crd.v1alpha1.VersionStatusBuilder;
+import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.StatefulSetView;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The version and the image that the spec asks for.
+public final class WantedVersion {
+  private static final Pattern REPOSITORY_AND_TAG = Pattern.compile("([^@]+):([^:/@]+)");
+
+  private WantedVersion() {}
+
+  /// The version to record at bootstrap or after the status was lost. If a StatefulSet exists, its
+  /// image supplies the defaults.
+  public static VersionStatus initial(ClusterView view, PlanSettings settings) {
+    Matcher image =
+        REPOSITORY_AND_TAG.matcher(view.statefulSet().map(StatefulSetView::image).orElse(""));
+    return resolve(
+        view.spec(),
+        null,
+        image.matches()
+            ? new Defaults(image.group(2), image.group(1))
+            : new Defaults(settings.storeVersion(), settings.storeImage()));
+  }
+
+  /// The desired version of a cluster whose status already records one.
+  public static VersionStatus of(StoreClusterSpec spec, VersionStatus present) {
+    return resolve(spec, present.current(), defaults(present));
+  }
+
+  public static boolean same(VersionStatus one, @Nullable VersionStatus other) {
+    return other != null
+        && one.target().equals(other.target())
+        && one.image().equals(other.image());
+  }
+
+  /// The version to write to the status. After a completed rollout, the target becomes the default
+  /// for a spec that names no version.
+  public static @Nullable VersionStatus forStatus(ClusterView view) {
+    VersionStatus present = view.status().version();
+    boolean reached =
+        view.hasFormed()
+            && !view.pods().isEmpty()
+            && view.pods().keySet().stream().allMatch(view::isReady)
+            && Rollout.of(view).isComplete();
+    return present == null || !reached
+        ? present
+        : present.withDefaults(new Defaults(present.target(), defaults(present).repository()));
+  }
+
+  /// Whether the spec asks for another image than the one in status.
+  public static boolean changesImage(ClusterView view) {
+    VersionStatus present = view.status().version();
+    return present != null && !of(view.spec(), present).image().equals(present.image());
+  }
+
+  /// The version in the image: its tag if that is a version. For a digest or another tag, the operator has to trust the target version.
+  public static String inImage(VersionStatus version) {
+    Matcher image = REPOSITORY_AND_TAG.matcher(version.image());
+    return image.matches() && Release.parse(image.group(2)).isPresent()
+        ? image.group(2)
+        : version.target();
+  }
+
+  private static VersionStatus resolve(
+      StoreClusterSpec spec, @Nullable String current, Defaults defaults) {
+    String version =
+        spec.version() == null || spec.version().isEmpty() ? defaults.version() : spec.version();
+    ImageSpec image = spec.image();
+    String repository =
+        image == null || image.repository() == null ? defaults.repository() : image.repository();
+    if (image != null && image.digest() != null) {
+      return VersionStatusBuilder.builder()
+          .current(current)
+          .target(version)
+          .image(repository + "@" + image.digest())
+          .defaults(defaults)
+          .build();
+    }
+    String tag = image == null || image.tag() == null ? version : image.tag();
+    return VersionStatusBuilder.builder()
+        .current(current)
+        .target(version)
+        .image(repository + ":" + tag)
+        .defaults(defaults)
+        .build();
+  }
+
+  /// Derives the defaults from the image if an older operator did not record them.
+  private static Defaults defaults(VersionStatus present) {
+    Defaults known = present.defaults();
+    return known != null
+        ? known
+        : new Defaults(
+            present.target(), present.image().replaceFirst("@.*", "").replaceFirst(":[^:/]*$", ""));
+  }
+}

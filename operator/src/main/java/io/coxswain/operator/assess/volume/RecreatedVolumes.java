@@ -1,0 +1,55 @@
+package io.coxswain.operator.assess.volume;
+
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.VolumeView;
+import java.util.List;
+import java.util.Optional;
+
+/// Tells the PVC that holds a member's data from one that the StatefulSet created under the same name after a deletion. The status
+/// remembers the UID of the former, because a restart of the pod erases every other trace.
+public final class RecreatedVolumes {
+  private RecreatedVolumes() {}
+
+  /// The UID of the PVC that holds the data of a pod's member, for `status.members[].volumeUid`. It changes only for a member that has
+  /// not started yet or that responds from another PVC, such as one restored from a VolumeSnapshot.
+  public static Optional<String> dataUid(ClusterView view, String pod, String memberId) {
+    boolean responds =
+        view.report(pod)
+            .filter(report -> report.memberId().toString().equals(memberId))
+            .isPresent();
+    boolean unstarted =
+        Optional.ofNullable(view.membersByPod().get(pod))
+            .filter(member -> !member.hasStarted())
+            .isPresent();
+    return recorded(view, pod)
+        .filter(member -> memberId.equals(member.memberId()) && !responds && !unstarted)
+        .map(MemberStatus::volumeUid)
+        .or(() -> currentVolume(view, pod).map(VolumeView::uid));
+  }
+
+  /// Whether a pod's PVC was recreated and holds no data. A member that exits for another reason than missing data may have found some.
+  public static boolean isEmpty(ClusterView view, String pod) {
+    Optional<String> data =
+        recorded(view, pod).map(MemberStatus::memberId).flatMap(id -> dataUid(view, pod, id));
+    boolean recreated =
+        currentVolume(view, pod)
+            .filter(volume ->
+                volume.memberId().isEmpty() && data.isPresent() && !data.get().equals(volume.uid()))
+            .isPresent();
+    return recreated
+        && Optional.ofNullable(view.pods().get(pod))
+            .filter(found -> found.lastError().isPresent() && !LostData.reportsEmptyVolume(found))
+            .isEmpty();
+  }
+
+  private static Optional<MemberStatus> recorded(ClusterView view, String pod) {
+    return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
+        .filter(member -> member.name().equals(pod))
+        .findFirst();
+  }
+
+  private static Optional<VolumeView> currentVolume(ClusterView view, String pod) {
+    return Optional.ofNullable(view.volumes().get(view.names().volume(pod))).filter(view::owns);
+  }
+}

@@ -1,0 +1,130 @@
+package io.coxswain.operator.assess.volume;
+
+import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import io.coxswain.operator.view.VolumeView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// PVCs that were deleted while a member's pod uses them. Kubernetes keeps such a PVC only until the pod is gone, so a restart destroys the
+/// member's data.
+public final class TerminatingVolumes {
+  /// People discard a volume by deleting the PVC and then the pod. The operator adds no member between those two commands.
+  private static final Duration POD_MAY_FOLLOW = Duration.ofSeconds(15);
+
+  private TerminatingVolumes() {}
+
+  /// The Terminating PVCs of members, in the order of their names.
+  public static List<VolumeView> all(ClusterView view) {
+    return view.volumes().values().stream()
+        .filter(volume -> isTerminatingMemberVolume(view, volume))
+        .toList();
+  }
+
+  /// Whether the member of a pod runs on a Terminating PVC.
+  public static boolean isUsedBy(ClusterView view, String pod) {
+    VolumeView volume = view.volumes().get(view.names().volume(pod));
+    return volume != null && isTerminatingMemberVolume(view, volume);
+  }
+
+  /// Whether a PVC was deleted so recently that its pod may be deleted next.
+  public static boolean isAnyRecent(ClusterView view) {
+    return all(view).stream()
+        .flatMap(volume -> volume.deletedAt().stream())
+        .anyMatch(deleted -> view.now().isBefore(deleted.plus(POD_MAY_FOLLOW)));
+  }
+
+  /// Whether stopping a pod would destroy a copy of the data that the cluster still needs.
+  public static boolean holdsNeededCopy(ClusterView view, String pod) {
+    return isUsedBy(view, pod) && view.hasFormed() && !isDispensable(view, pod);
+  }
+
+  /// Whether the pod's member is a healthy voter, and all other voters are on Terminating PVCs.
+  public static boolean holdsOnlySafeCopy(ClusterView view, String pod) {
+    List<MemberReport.Listed> sound =
+        view.membersByPod().entrySet().stream()
+            .filter(member -> !member.getValue().learner() && !isUsedBy(view, member.getKey()))
+            .map(Map.Entry::getValue)
+            .toList();
+    return sound.size() == 1
+        && healthyInOtherSites(view) == 0
+        && sound.getFirst().equals(view.membersByPod().get(pod))
+        && Health.of(view)
+            .filter(health -> health.healthy().contains(sound.getFirst().memberId()))
+            .isPresent();
+  }
+
+  /// Why no operation may stop all members; empty if none holds a needed copy on a Terminating PVC.
+  public static Optional<String> obstacle(ClusterView view) {
+    return all(view).stream()
+        .filter(volume -> holdsNeededCopy(view, volume.pod()))
+        .findFirst()
+        .map(volume -> describeDataLoss(view, volume.pod()));
+  }
+
+  /// Says what stopping a pod would do.
+  public static String describeDataLoss(ClusterView view, String pod) {
+    return "PVC %s is Terminating, so stopping %s would destroy its data"
+        .formatted(view.names().volume(pod), pod);
+  }
+
+  /// Ignores the PVC's labels, because it holds a member's data whoever owns it.
+  private static boolean isTerminatingMemberVolume(ClusterView view, VolumeView volume) {
+    return volume.deleting()
+        && volume.bound()
+        && isInUse(view, volume.pod())
+        && LastKnownList.hasMember(view, volume.pod());
+  }
+
+  private static boolean isInUse(ClusterView view, String pod) {
+    return Optional.ofNullable(view.pods().get(pod)).filter(found -> !found.deleting()).isPresent();
+  }
+
+  private static boolean isDispensable(ClusterView view, String pod) {
+    return Health.of(view)
+        .map(health -> isUnhealthyWithQuorumIntact(view, health, pod))
+        .orElseGet(() -> isAbandonedByRecovery(view, pod));
+  }
+
+  /// Whether a member is unhealthy while a healthy quorum runs on intact PVCs. Such a member may be
+  /// restarted: that may be the only fix, and a migration would wait for it to become healthy.
+  private static boolean isUnhealthyWithQuorumIntact(ClusterView view, Health health, String pod) {
+    Set<String> healthy =
+        view.membersByPod().entrySet().stream()
+            .filter(member -> health.healthy().contains(member.getValue().memberId()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    int safe = (int) healthy.stream().filter(other -> !isUsedBy(view, other)).count();
+    return !healthy.contains(pod)
+        && QuorumMath.canCommit(health.voterCount(), safe + healthyInOtherSites(view));
+  }
+
+  /// The operators of those sites protect their own PVCs.
+  private static int healthyInOtherSites(ClusterView view) {
+    return view.site()
+        .flatMap(_ -> Health.of(view))
+        .map(health -> health.healthyElsewhere(view))
+        .orElse(0);
+  }
+
+  /// A quorum recovery must stop the other members, and keeps only the survivor's data. A pod that has stopped already keeps its copy, in
+  /// case the survivor does not start. A learner may not have received the data yet.
+  private static boolean isAbandonedByRecovery(ClusterView view, String pod) {
+    return Optional.ofNullable(view.pods().get(pod)).filter(PodView::running).isPresent()
+        && view.status()
+            .openRecovery()
+            .map(RecoveryStatus::survivor)
+            .filter(survivor -> !survivor.equals(pod) && !isUsedBy(view, survivor))
+            .filter(survivor -> !LastKnownList.isLearner(view, survivor))
+            .isPresent();
+  }
+}

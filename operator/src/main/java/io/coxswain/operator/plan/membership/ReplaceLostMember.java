@@ -1,0 +1,125 @@
+package io.coxswain.operator.plan.membership;
+
+import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.volume.LostData;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.operation.Operations;
+import io.coxswain.operator.operation.Removals;
+import io.coxswain.operator.operation.Replacements;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/// Removes a voter whose data is lost or inaccessible. [FinishRemoval] then deletes its PVC and
+/// pod, and [ScaleByOne] adds a replacement. Members are replaced one at a time, and only while the
+/// others form a quorum.
+///
+/// A lost voter beyond the desired replica count is removed too, because it blocks all other
+/// changes.
+public final class ReplaceLostMember implements Rule {
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  @Override
+  public Optional<Decision> evaluate(Situation situation) {
+    ClusterView view = situation.view();
+    boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
+    if (!settled || situation.health().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<OperationStatus> begun = Replacements.inFlight(view);
+    if (begun.isPresent()) {
+      return continueReplacement(situation, begun.get());
+    }
+    return mayBegin(view)
+        ? situation.members().entrySet().stream()
+            .filter(member -> isLost(situation, member))
+            .findFirst()
+            .map(member -> begin(situation, member.getKey(), member.getValue()))
+        : Optional.empty();
+  }
+
+  /// A replacement preempts other operations, which may be waiting for the lost member and are
+  /// planned again afterwards. It does not preempt the cleanup of a removed member, which would be
+  /// forgotten.
+  private static boolean mayBegin(ClusterView view) {
+    return Removals.awaitingCleanup(view).isEmpty();
+  }
+
+  /// Requires that the leader also sees the voter as unhealthy. Learners are handled by the join
+  /// deadline.
+  private static boolean isLost(
+      Situation situation, Map.Entry<String, MemberReport.Listed> member) {
+    Health health = situation.health().orElseThrow();
+    return !member.getValue().learner()
+        && !health.healthy().contains(member.getValue().memberId())
+        && LostData.of(situation.view(), member.getKey()).isPresent();
+  }
+
+  private static Decision begin(Situation situation, String pod, MemberReport.Listed member) {
+    ClusterView view = situation.view();
+    String lost = pod + " " + LostData.of(view, pod).orElseThrow().description();
+    Optional<Instant> pause =
+        Replacements.pausedUntil(view, situation.settings().replacementPause());
+    if (pause.isPresent()) {
+      return hold(
+          "%s shortly after another member was replaced, so its replacement is delayed until %s; find out what is damaging the volumes"
+              .formatted(lost, Operations.timestamp(pause.get())));
+    }
+    return mayRemove(situation)
+        ? act(
+            new Step.BeginOperation(
+                Operations.begin(
+                    view,
+                    OperationStatus.Type.REPLACE_MEMBER,
+                    pod,
+                    Removals.withVolume(view, pod, member.memberId()))),
+            lost + (situation.isWanted(pod) ? "; replacing it with a new member" : "; removing it"))
+        : hold(lost + quorumWaitMessage(situation));
+  }
+
+  private static Optional<Decision> continueReplacement(
+      Situation situation, OperationStatus operation) {
+    ClusterView view = situation.view();
+    String pod = operation.member();
+    Optional<MemberReport.Listed> member =
+        Optional.ofNullable(situation.members().get(pod))
+            .filter(listed -> Removals.isLeaving(operation, listed.memberId()));
+    if (member.isEmpty() || view.isReady(pod)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        mayRemove(situation)
+            ? act(
+                new Step.RemoveMember(
+                    pod, member.get().memberId(), view.membership().orElseThrow().index()),
+                "removing %s, which has lost its data, from the member list".formatted(pod))
+            : hold("%s has lost its data".formatted(pod) + quorumWaitMessage(situation)));
+  }
+
+  private static boolean mayRemove(Situation situation) {
+    Health health = situation.health().orElseThrow();
+    return QuorumMath.mayRemoveDead(health.voterCount(), health.healthyCount());
+  }
+
+  private static String quorumWaitMessage(Situation situation) {
+    return "; it is replaced when the other members form a quorum without it; unhealthy: "
+        + String.join(", ", situation.health().orElseThrow().unhealthyPods(situation.view()));
+  }
+
+  private static Decision act(Step step, String message) {
+    return new Decision.Act(step, Reason.REPLACING, message);
+  }
+
+  private static Decision hold(String message) {
+    return new Decision.Wait(Reason.REPLACING, message, RECHECK);
+  }
+}

@@ -1,0 +1,43 @@
+package io.coxswain.operator.plan.rollout;
+
+import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.operator.assess.rollout.NewerFormat;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Stops every step that would discard a member which exits with `FORMAT_TOO_NEW`, or its volume, unless a StoreTask asks to replace it.
+public final class NewerFormatGuard {
+  private NewerFormatGuard() {}
+
+  /// The decision that replaces the step; empty if the step may run.
+  public static Optional<Decision> check(ClusterView view, Decision.Act act) {
+    return discarded(view, act.step())
+        .map(pod -> view.pods().get(pod))
+        .filter(NewerFormat::isReported)
+        .flatMap(_ -> NewerFormat.describe(view))
+        .map(remedy -> new Decision.Blocked(Reason.FORMAT_TOO_NEW, remedy));
+  }
+
+  private static Optional<String> discarded(ClusterView view, Step step) {
+    OperationStatus running = view.status().operation();
+    return switch (step) {
+      case Step.BeginOperation(OperationStatus operation) when operation.leaving() != null ->
+          unlessRequested(operation.member(), operation);
+      case Step.RemoveMember removal -> unlessRequested(removal.pod(), running);
+      case Step.DeleteVolume deletion -> unlessRequested(deletion.volume().pod(), running);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> unlessRequested(String pod, @Nullable OperationStatus operation) {
+    boolean requested =
+        operation != null
+            && operation.type() == OperationStatus.Type.REPLACE_ON_REQUEST
+            && operation.member().equals(pod);
+    return requested ? Optional.empty() : Optional.of(pod);
+  }
+}

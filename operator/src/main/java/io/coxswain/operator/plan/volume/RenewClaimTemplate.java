@@ -1,0 +1,38 @@
+package io.coxswain.operator.plan.volume;
+
+import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.decision.VolumeMigration;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.StatefulSetView;
+import java.util.Optional;
+
+/// After `spec.storage.size` has grown, recreates the StatefulSet around its running pods, because its PVC template is immutable. It does
+/// not wait for health, and precedes the rules that replace a member: a replacement must not get a volume of the old size.
+public final class RenewClaimTemplate implements Rule {
+  @Override
+  public Optional<Decision> evaluate(Situation situation) {
+    ClusterView view = situation.view();
+    boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
+    return view.statefulSet()
+        .filter(set -> !set.deleting() && isTooSmall(view, set))
+        // A PVC that is not ours would block the creation of the next StatefulSet.
+        .filter(_ -> settled && Adoption.next(view).isEmpty())
+        .map(set ->
+            new Decision.Act(
+                new Step.OrphanPods(set),
+                Reason.RESIZING,
+                "recreating the StatefulSet so that new members get volumes of %s; its pods keep running"
+                    .formatted(view.spec().storage().size())));
+  }
+
+  /// A template that was made from the present spec stays, whatever a webhook has done to it.
+  private static boolean isTooSmall(ClusterView view, StatefulSetView set) {
+    return set.volumeBytes() < WantedSpace.volumeBytes(view)
+        && !VolumeMigration.isFromCurrentSpec(view, set.volumesFrom());
+  }
+}

@@ -1,0 +1,72 @@
+package io.coxswain.operator.plan.volume;
+
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Holds back any rule's step that would stop a pod with a needed copy on a Terminating PVC
+/// ([TerminatingVolumes]), or that would remove the last voter whose PVC is not Terminating.
+public final class TerminatingVolumeGuard {
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  private TerminatingVolumeGuard() {}
+
+  /// The decision that replaces the step; empty if the step is safe.
+  public static Optional<Decision> check(ClusterView view, Decision.Act act) {
+    if (act.step() instanceof Step.RemoveMember removal
+        && TerminatingVolumes.holdsOnlySafeCopy(view, removal.pod())) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.VOLUME_TERMINATING,
+              "%s is the only voter whose PVC is not Terminating; it is removed when the data has moved to a new volume"
+                  .formatted(removal.pod()),
+              RECHECK));
+    }
+    return stoppedPods(view, act.step()).stream()
+        .filter(pod -> TerminatingVolumes.holdsNeededCopy(view, pod))
+        .findFirst()
+        .map(pod -> hold(view, act, pod));
+  }
+
+  private static List<String> stoppedPods(ClusterView view, Step step) {
+    return switch (step) {
+      case Step.EvictPod(PodView pod) -> List.of(pod.name());
+      case Step.DeletePod(PodView pod) -> List.of(pod.name());
+      case Step.ResizeStatefulSet resize -> podsFrom(view, resize.replicas());
+      case Step.DeleteStatefulSet _ -> podsFrom(view, 0);
+      default -> List.of();
+    };
+  }
+
+  private static List<String> podsFrom(ClusterView view, int ordinal) {
+    return view.pods().keySet().stream()
+        .filter(pod -> view.names().ordinal(pod).orElseThrow() >= ordinal)
+        .toList();
+  }
+
+  /// A restart waits for the volume migration. Hibernation, a restore and a lost quorum keep the migration from running.
+  private static Decision hold(ClusterView view, Decision.Act act, String pod) {
+    String danger = TerminatingVolumes.describeDataLoss(view, pod);
+    if (view.spec().hibernates()) {
+      return new Decision.Blocked(
+          Reason.VOLUME_TERMINATING,
+          danger
+              + "; set spec.replicas back, and hibernate when the data has moved to a new volume");
+    }
+    boolean migrates = act.reason() != Reason.RESTORING && view.confirmedLeader().isPresent();
+    return migrates
+        ? new Decision.Wait(
+            Reason.VOLUME_TERMINATING,
+            danger + "; it restarts when the data has moved to a new volume",
+            RECHECK)
+        : new Decision.Blocked(
+            Reason.VOLUME_TERMINATING,
+            "%s; on hold: %s; see docs/runbooks/pvc-deleted.md".formatted(danger, act.message()));
+  }
+}
