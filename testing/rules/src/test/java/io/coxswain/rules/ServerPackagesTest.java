@@ -1,76 +1,75 @@
 package io.coxswain.rules;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The table of packages in the front door of the store's server says what uses what. It is true, and nothing uses what stands above it.
+/// Checks the server's classes against the table of groups in its `package-info.java`, and against each group's table of packages.
 class ServerPackagesTest {
   private static final String SERVER = "io.coxswain.server.";
-  private static final Path TABLE =
-      SourceTree.root()
-          .resolve("store-node/server/src/main/java/io/coxswain/server/package-info.java");
-  private static final Pattern ROW = Pattern.compile("/// \\| `([\\w.]+)` \\|.*\\| ([\\w. ]*)\\|");
+  private static final JavaClasses CLASSES = MainClasses.in("io.coxswain.server..");
+  private static final Path SOURCES =
+      SourceTree.root().resolve("store-node/server/src/main/java/io/coxswain/server");
+  private static final Pattern ROW = Pattern.compile("^/// \\| `([\\w.]+)` \\|");
 
-  /// In the order of the table.
-  private static Map<String, Set<String>> table() {
-    Map<String, Set<String>> rows = new LinkedHashMap<>();
-    SourceTree.lines(TABLE).stream()
+  /// From top to bottom.
+  private static final List<String> GROUPS = namesInTable(SOURCES);
+
+  @Test
+  void theTablesListEveryPackageAndNoOther() {
+    List<String> listed = new ArrayList<>();
+    for (String group : GROUPS) {
+      namesInTable(SOURCES.resolve(group)).forEach(name -> listed.add(SERVER + group + "." + name));
+    }
+    // Only this group has classes of its own.
+    listed.add(SERVER + "node");
+
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> !type.getSimpleName().equals("package-info"))
+                .map(JavaClass::getPackageName)
+                .distinct())
+        .containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  @Test
+  void aGroupUsesOnlyTheGroupsBelowIt() {
+    List<String> patterns = GROUPS.stream().map(group -> SERVER + group + "..").toList();
+    assertThat(patterns).hasSizeGreaterThan(1);
+    for (int row = 1; row < patterns.size(); row++) {
+      noClasses()
+          .that()
+          .resideInAPackage(patterns.get(row))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(patterns.subList(0, row).toArray(String[]::new))
+          .allowEmptyShould(false)
+          .check(CLASSES);
+    }
+  }
+
+  @Test
+  void noPackagesFormACycle() {
+    slices()
+        .matching(SERVER + "(**)")
+        .should()
+        .beFreeOfCycles()
+        .allowEmptyShould(false)
+        .check(CLASSES);
+  }
+
+  private static List<String> namesInTable(Path directory) {
+    return SourceTree.lines(directory.resolve("package-info.java")).stream()
         .flatMap(line -> ROW.matcher(line).results())
-        .forEach(row -> rows.put(row.group(1), words(row)));
-    return rows;
-  }
-
-  private static Set<String> words(MatchResult row) {
-    return row.group(2).isBlank() ? Set.of() : new TreeSet<>(List.of(row.group(2).split(" ")));
-  }
-
-  private static Map<String, Set<String>> code() {
-    Map<String, Set<String>> uses = new TreeMap<>();
-    MainClasses.ALL.stream()
-        .filter(ServerPackagesTest::isInRoom)
-        .forEach(type -> {
-          Set<String> used = uses.computeIfAbsent(room(type), _ -> new TreeSet<>());
-          type.getDirectDependenciesFromSelf().stream()
-              .map(Dependency::getTargetClass)
-              .filter(ServerPackagesTest::isInRoom)
-              .map(ServerPackagesTest::room)
-              .filter(other -> !other.equals(room(type)))
-              .forEach(used::add);
-        });
-    return uses;
-  }
-
-  private static boolean isInRoom(JavaClass type) {
-    return type.getPackageName().startsWith(SERVER);
-  }
-
-  private static String room(JavaClass type) {
-    return type.getPackageName().substring(SERVER.length());
-  }
-
-  @Test
-  void theTableSaysWhatUsesWhat() {
-    assertThat(new TreeMap<>(table())).isEqualTo(code());
-  }
-
-  @Test
-  void nothingUsesWhatStandsAboveIt() {
-    List<String> rooms = List.copyOf(table().keySet());
-    assertThat(table())
-        .allSatisfy((room, used) ->
-            assertThat(used)
-                .allMatch(other -> rooms.indexOf(other) > rooms.indexOf(room), "below " + room));
+        .map(row -> row.group(1))
+        .toList();
   }
 }

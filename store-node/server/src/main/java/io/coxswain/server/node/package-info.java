@@ -5,6 +5,12 @@
 ///
 /// Production and the simulation run the same code: both start a `MemberCore`.
 ///
+/// | package | job |
+/// |---|---|
+/// | `training` | the heavy load under which the AOT cache is recorded |
+/// | `warmup` | the JIT warm-up on a scratch cluster |
+/// | `launch` | the launcher for images without a shell |
+///
 /// Start reading at `CoxswainStore`, `StoreNode`, then `MemberCore`, which has a diagram.
 @NullMarked
 package io.coxswain.server.node;
