@@ -16,7 +16,6 @@ import io.coxswain.api.etcd.LeaseGrantResponse;
 import io.coxswain.api.etcd.LeaseRevokeResponse;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.PutResponse;
-import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.api.telemetry.Health;
@@ -240,22 +239,7 @@ public final class FakeMember
 
   @Override
   public RangeScan scan(RangeQuery query, long heldBytesMax) {
-    RangeAnswer answer = range(query);
-    int bytes =
-        RangeResponse.newBuilder().addAllKvs(answer.keyValues()).build().getSerializedSize();
-    RangeScan.Found found =
-        new RangeScan.Found(
-            new RangeScan.Summary(answer.revision(), answer.count(), answer.more(), bytes),
-            answer.keyValues().iterator());
-    if (query.target() != RangeQuery.Target.KEY && bytes > heldBytesMax) {
-      return new RangeScan(
-          () -> {
-            throw new AnswerTooLarge();
-          },
-          () -> {});
-    }
-    int[] steps = {searchSteps};
-    return new RangeScan(() -> steps[0]-- > 0 ? null : found, () -> {});
+    return FakeScan.of(query, range(query), heldBytesMax, searchSteps);
   }
 
   @Override
