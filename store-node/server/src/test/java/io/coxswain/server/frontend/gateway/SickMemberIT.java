@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.DrainClientsRequest;
 import io.coxswain.api.admin.RedirectGrpc;
+import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.LeaseKeepAliveRequest;
@@ -24,6 +25,7 @@ import io.coxswain.api.lock.LockRequest;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.harness.Poller;
+import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.frontend.api.FakeMember;
 import io.coxswain.server.frontend.api.redirect.Redirects;
 import io.coxswain.server.limits.memory.MemoryPlan;
@@ -54,6 +56,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// What each kind of client receives from a sick member, over a real port.
 @Timeout(120)
@@ -213,12 +217,31 @@ class SickMemberIT {
     assertThat(jsonPut("curl/8")).startsWith("HTTP/1.1 200");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"NO_LEADER", "LEADER_CHANGED", "TIMEOUT"})
+  void patroniLosesItsConnectionInsteadOfARenewal(WireError error) throws Exception {
+    String path = "/v3/lease/keepalive";
+    String lease = "{\"ID\":7}";
+    assertThat(post("Patroni/4.0.5", path, lease)).startsWith("HTTP/1.1 200");
+
+    member.renewing = _ -> CompletableFuture.failedFuture(new RequestFailed(error));
+    assertThat(post("Patroni/4.0.5", path, lease)).isEmpty();
+    assertThat(post("curl/8", path, lease)).contains(error.text());
+
+    isolate();
+    assertThat(post("Patroni/4.0.5", path, lease)).isEmpty();
+    assertThat(post("Patroni/4.0.5", path, lease)).as("the retry").isEmpty();
+  }
+
   private String jsonPut(String agent) throws IOException {
+    return post(agent, "/v3/kv/put", "{\"key\":\"aw==\"}");
+  }
+
+  private String post(String agent, String path, String body) throws IOException {
     try (Socket socket = server.connect()) {
       String request =
-          "POST /v3/kv/put HTTP/1.0\r\nUser-Agent: "
-              + agent
-              + "\r\nContent-Length: 14\r\n\r\n{\"key\":\"aw==\"}";
+          "POST %s HTTP/1.0\r\nUser-Agent: %s\r\nContent-Length: %d\r\n\r\n%s"
+              .formatted(path, agent, body.length(), body);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }

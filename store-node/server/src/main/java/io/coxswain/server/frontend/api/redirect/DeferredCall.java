@@ -168,7 +168,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   }
 
   @Override
-  public final synchronized void close(Status status, Metadata trailers) {
+  public synchronized void close(Status status, Metadata trailers) {
     if (!abandoned) {
       super.close(status, trailers);
     }

@@ -217,6 +217,20 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     shared.open().remove(this);
   }
 
+  /// Patroni 4.0 demotes its primary on any error response to a lease renewal, but retries after a
+  /// lost connection. A renewal can also fail at a healthy member, during an election. Any thread.
+  @Override
+  public synchronized void close(Status status, Metadata trailers) {
+    if (call.client() == ClientKind.PATRONI
+        && call.kind() == CallKind.KEEP_ALIVE
+        && status.getCode() == Status.Code.UNAVAILABLE
+        && !isResponding()) {
+      abandon().ifPresent(_ -> stream.refuseStream());
+    } else {
+      super.close(status, trailers);
+    }
+  }
+
   /// @param repeatable whether the call has had no effect
   private void end(boolean repeatable) {
     Optional<ServerCall<Q, R>> transport = abandon();
