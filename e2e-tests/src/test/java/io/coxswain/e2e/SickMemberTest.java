@@ -68,8 +68,8 @@ class SickMemberTest {
             .map(MemberStatus::name)
             .findFirst()
             .orElseThrow();
+    long began = System.nanoTime();
     try (Affliction _ = cut(store, victim, others(victim))) {
-      long began = System.nanoTime();
       assertThat(awaitPut(client)).isNotEqualTo(id);
       compare("the client works again", began, 10);
 
@@ -85,8 +85,8 @@ class SickMemberTest {
       throws IOException {
     String first = leader(store.awaitSettled(3)).orElseThrow();
     String third = others(first).getLast();
+    long began = System.nanoTime();
     try (Affliction _ = cut(store, first, List.of(others(first).getFirst()))) {
-      long began = System.nanoTime();
       awaitDegraded(store, "BrokenLink (%s)".formatted(String.join(" to ", others(third))));
       compare("Degraded names the link", began, 30);
 
