@@ -51,86 +51,85 @@ final class StepRunner {
   /// Executes a step. A refusal is returned instead of thrown, and the next reconcile plans again.
   Outcome run(ClusterView view, Step step) {
     try {
-      return switch (step) {
-        case Step.LatchBirth(var genesis, VersionStatus version) ->
-            new Outcome.Latched(genesis, version);
-        // These steps take effect through the status write at the end of the reconcile.
-        case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
-        case Step.CreateFirstVolume _ ->
-            runWrite(() -> kubernetes.createObject(StatefulSets.firstClaim(view)));
-        case Step.StartRestore(var restore, var source) ->
-            runWrite(
-                () -> kubernetes.createObject(AuxiliaryObjects.restorePod(view, restore, source)));
-        case Step.DeleteRestorePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
-        case Step.OrderSwitch(String address, String request) ->
-            AuxiliaryClient.request(address, AuxiliaryAccess.token(view), request)
-                ? new Outcome.Done()
-                : new Outcome.NotDone("its pod did not respond");
-        case Step.BeginTask(TaskAnswer answer) ->
-            runWrite(
-                () -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
-        case Step.RecordTasks record ->
-            runWrite(() -> kubernetes.volumes().recordTasks(view.names(), record));
-        case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
-        case Step.DeleteStatefulSet(var present) ->
-            runWrite(() -> kubernetes.delete(view.names(), present, "Foreground"));
-        case Step.OrphanPods(var present) ->
-            runWrite(() -> kubernetes.delete(view.names(), present, "Orphan"));
-        case Step.ResizeStatefulSet(var present, int replicas) ->
-            runWrite(() -> kubernetes.resize(view.names(), present, replicas));
-        case Step.SetVersion(VersionStatus version) -> new Outcome.VersionSet(version);
-        case Step.RaiseFeatureLevel(int level) ->
-            callLeader(
-                view,
-                leader -> store(view).raiseFeatureLevel(leader, level),
-                _ -> new Outcome.Done());
-        case Step.UpdateTemplate(var present) -> updateTemplate(view, present);
-        case Step.EvictPod(var pod) -> evict(view, pod);
-        case Step.DeletePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
-        case Step.DeleteVolume(var volume) ->
-            runWrite(() -> kubernetes.volumes().delete(view.names(), volume));
-        case Step.AdoptVolume(var volume) ->
-            runWrite(() -> kubernetes.volumes().adopt(view, volume));
-        case Step.GrowVolume(var volume, String size) ->
-            runWrite(() -> kubernetes.volumes().grow(view, volume, size));
-        case Step.AddLearner(String pod, long index) ->
-            changeMembership(
-                view, index, new MembershipChange.AddLearner(Encryption.peerUrl(view, pod)));
-        case Step.Promote(String _, var id, long index) ->
-            changeMembership(view, index, new MembershipChange.Promote(id));
-        case Step.RemoveMember(String _, var id, long index) ->
-            changeMembership(view, index, new MembershipChange.Remove(id));
-        case Step.ChangePeerUrl(String _, var id, String url, long index) ->
-            changeMembership(view, index, new MembershipChange.ChangePeerUrl(id, url));
-        case Step.MoveLeader(String _, var to) ->
-            callLeader(
-                view,
-                leader -> store(view).transferLeadership(leader, to),
-                _ -> new Outcome.Done());
-        case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
-        case Step.SetTiming set -> setTiming(view, set);
-        case Step.SetTimingPolicy(var policy) ->
-            callLeader(
-                view,
-                leader -> store(view).setTimingPolicy(leader, policy),
-                _ -> new Outcome.Done());
-        case Step.ChangeUsers(var task) -> changeUsers(view, task);
-        case Step.ChangeLimits(var change) ->
-            callMember(
-                view,
-                localMember(view),
-                member -> store(view).change(member, change),
-                _ -> new Outcome.Done());
-        case Step.ConfigureSpace(String pod, var settings) ->
-            callMember(
-                view,
-                Optional.of(pod),
-                member -> store(view).configureSpace(member, settings),
-                _ -> new Outcome.Done());
-      };
+      return dispatch(view, step);
     } catch (KubernetesClientException refused) {
       return new Outcome.NotDone("a Kubernetes API request failed: " + ApiErrors.describe(refused));
     }
+  }
+
+  private Outcome dispatch(ClusterView view, Step step) {
+    return switch (step) {
+      case Step.LatchBirth(var genesis, VersionStatus version) ->
+          new Outcome.Latched(genesis, version);
+      // These steps take effect through the status write at the end of the reconcile.
+      case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
+      case Step.CreateFirstVolume _ ->
+          runWrite(() -> kubernetes.createObject(StatefulSets.firstClaim(view)));
+      case Step.StartRestore(var restore, var source) ->
+          runWrite(
+              () -> kubernetes.createObject(AuxiliaryObjects.restorePod(view, restore, source)));
+      case Step.DeleteRestorePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
+      case Step.OrderSwitch(String address, String request) ->
+          AuxiliaryClient.request(address, AuxiliaryAccess.token(view), request)
+              ? new Outcome.Done()
+              : new Outcome.NotDone("its pod did not respond");
+      case Step.BeginTask(TaskAnswer answer) ->
+          runWrite(
+              () -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
+      case Step.RecordTasks record ->
+          runWrite(() -> kubernetes.volumes().recordTasks(view.names(), record));
+      case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
+      case Step.DeleteStatefulSet(var present) ->
+          runWrite(() -> kubernetes.delete(view.names(), present, "Foreground"));
+      case Step.OrphanPods(var present) ->
+          runWrite(() -> kubernetes.delete(view.names(), present, "Orphan"));
+      case Step.ResizeStatefulSet(var present, int replicas) ->
+          runWrite(() -> kubernetes.resize(view.names(), present, replicas));
+      case Step.SetVersion(VersionStatus version) -> new Outcome.VersionSet(version);
+      case Step.RaiseFeatureLevel(int level) ->
+          callLeader(
+              view,
+              leader -> store(view).raiseFeatureLevel(leader, level),
+              _ -> new Outcome.Done());
+      case Step.UpdateTemplate(var present) -> updateTemplate(view, present);
+      case Step.EvictPod(var pod) -> evict(view, pod);
+      case Step.DeletePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
+      case Step.DeleteVolume(var volume) ->
+          runWrite(() -> kubernetes.volumes().delete(view.names(), volume));
+      case Step.AdoptVolume(var volume) -> runWrite(() -> kubernetes.volumes().adopt(view, volume));
+      case Step.GrowVolume(var volume, String size) ->
+          runWrite(() -> kubernetes.volumes().grow(view, volume, size));
+      case Step.AddLearner(String pod, long index) ->
+          changeMembership(
+              view, index, new MembershipChange.AddLearner(Encryption.peerUrl(view, pod)));
+      case Step.Promote(String _, var id, long index) ->
+          changeMembership(view, index, new MembershipChange.Promote(id));
+      case Step.RemoveMember(String _, var id, long index) ->
+          changeMembership(view, index, new MembershipChange.Remove(id));
+      case Step.ChangePeerUrl(String _, var id, String url, long index) ->
+          changeMembership(view, index, new MembershipChange.ChangePeerUrl(id, url));
+      case Step.MoveLeader(String _, var to) ->
+          callLeader(
+              view, leader -> store(view).transferLeadership(leader, to), _ -> new Outcome.Done());
+      case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
+      case Step.SetTiming set -> setTiming(view, set);
+      case Step.SetTimingPolicy(var policy) ->
+          callLeader(
+              view, leader -> store(view).setTimingPolicy(leader, policy), _ -> new Outcome.Done());
+      case Step.ChangeUsers(var task) -> changeUsers(view, task);
+      case Step.ChangeLimits(var change) ->
+          callMember(
+              view,
+              localMember(view),
+              member -> store(view).change(member, change),
+              _ -> new Outcome.Done());
+      case Step.ConfigureSpace(String pod, var settings) ->
+          callMember(
+              view,
+              Optional.of(pod),
+              member -> store(view).configureSpace(member, settings),
+              _ -> new Outcome.Done());
+    };
   }
 
   /// The reason of the Event to emit after a step; empty if the step has none.
