@@ -26,7 +26,8 @@ public record MemberHealth(Health reported, Duration uptime) {
 
   /// Whether a finding about this member is likely to end when it has connected and caught up.
   public boolean isExplainedByStartup(Finding finding) {
-    return uptime.compareTo(START_EFFECTS_MAX) < 0
+    return !reported.getStartupComplete()
+        && uptime.compareTo(START_EFFECTS_MAX) < 0
         && uptime.minusMillis(finding.getPendingMillis()).compareTo(START) < 0;
   }
 }

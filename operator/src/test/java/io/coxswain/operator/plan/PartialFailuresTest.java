@@ -173,6 +173,15 @@ class PartialFailuresTest {
     assertThat(condition("Degraded")).startsWith(degraded);
   }
 
+  @Test
+  void aFaultRightAfterACompletedStartupIsShown() {
+    member(2).uptime = Duration.ofSeconds(20);
+    member(2).health.setStartupComplete(true);
+    report(0, "BrokenLink", "config-1 to config-2").setPendingMillis(10_000);
+
+    assertThat(condition("Degraded")).startsWith("True");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "3, 12, 3",

@@ -60,6 +60,11 @@ public record Connectivity(
     return reached;
   }
 
+  /// Whether this member's links to all voters are up.
+  public boolean reachesAllVoters() {
+    return reached(self, State.UP).size() == voters.size();
+  }
+
   boolean reachesQuorum(long member, State worst) {
     return isQuorum(reached(member, worst).size());
   }

@@ -22,6 +22,7 @@ final class HealthHistory {
   private long leaderWorkedMillis;
   private long recoveredMillis;
   private boolean sickBesideLeader;
+  private boolean startupComplete;
 
   HealthHistory(LongFunction<String> names, Clock clock) {
     this.names = names;
@@ -47,9 +48,16 @@ final class HealthHistory {
                 .map(finding -> dated(finding, nowMillis - checkedMillis))
                 .toList();
     checkedMillis = nowMillis;
+    startupComplete |=
+        verdict.getLeaderWorks()
+            && !sick
+            && seen.log().ageMillis() == 0
+            && seen.apply().ageMillis() == 0
+            && seen.cluster().reachesAllVoters();
     return verdict.toBuilder()
         .setRecovering(!sick && nowMillis < recoveredMillis)
         .addAllFindings(findings)
+        .setStartupComplete(startupComplete)
         .build();
   }
 

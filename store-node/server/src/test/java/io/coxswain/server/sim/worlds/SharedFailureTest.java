@@ -98,6 +98,24 @@ class SharedFailureTest {
   }
 
   @Test
+  void startupIsCompleteOnceAMemberHasReachedEveryVoter() {
+    SimulatedHost restarted = followers.getFirst();
+    SimulatedHost absent = followers.getLast();
+    absent.kill();
+    restarted.kill();
+    restarted.start();
+    world.cluster.run(Duration.ofSeconds(10));
+
+    assertThat(HealthCluster.health(restarted).getStartupComplete()).isFalse();
+    assertThat(HealthCluster.health(leader).getStartupComplete()).isTrue();
+
+    absent.start();
+    world.use(Duration.ofSeconds(5));
+
+    assertThat(HealthCluster.health(restarted).getStartupComplete()).isTrue();
+  }
+
+  @Test
   void aWrongMtuOnAnIdleClusterIsOnlyNamed() {
     String from = followers.getFirst().name();
     world.cluster.network().mtu().dropLargePackets(from, leader.name());
