@@ -80,6 +80,15 @@ public final class Ledger {
     }
   }
 
+  /// Changes the size of a reservation, even if it then exceeds the share.
+  public void resize(Share share, long fromBytes, long toBytes) {
+    if (toBytes > fromBytes) {
+      reserve(share, toBytes - fromBytes);
+    } else {
+      release(share, fromBytes - toBytes);
+    }
+  }
+
   /// Sets the usage of a share whose single owner keeps its own count. It may exceed the limit.
   public void setUsed(Share share, long bytes) {
     requireNonNegative(bytes);

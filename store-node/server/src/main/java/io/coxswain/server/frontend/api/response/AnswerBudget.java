@@ -5,29 +5,24 @@ import static java.util.Comparator.comparingLong;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.base.world.Clock;
-import io.coxswain.server.limits.memory.FairQueue;
 import io.coxswain.server.limits.memory.Holder;
-import io.coxswain.server.limits.memory.Holdings;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.memory.WaitingPool;
+import io.coxswain.server.limits.memory.WaitingPool.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.SequencedSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Bounds the memory that responses hold from when they are built until their clients have read
-/// them. Small and large responses each have a pool of half the share, so that neither waits for
-/// the other. Requests queue when their pool is full. While requests wait, responses whose clients
-/// have stopped reading are aborted sooner. Thread-safe and non-blocking.
+/// them. Small and large responses each have a [WaitingPool] of half the share, so that neither
+/// waits for the other. While requests wait, responses whose clients have stopped reading are
+/// aborted sooner. Thread-safe and non-blocking.
 ///
-/// Holders are served round-robin. A holder with more than an eighth of a pool cannot use the
-/// pool's last quarter, so other holders rarely wait for it.
+/// A holder with more than an eighth of a pool cannot use the pool's last quarter, so other holders
+/// rarely wait for it.
 public final class AnswerBudget {
   /// Responses up to this size are built in one piece.
   static final int SMALL_BYTES_MAX = 256 << 10;
@@ -86,20 +81,16 @@ public final class AnswerBudget {
   /// One of the two pools, with the requests that wait for it.
   public final class Queue {
     private final long bytesMax;
-
-    /// Partly sent responses and new responses are served alternately, so that neither group can
-    /// starve the other.
-    private final FairQueue<Waiting> continuations = new FairQueue<>();
-
-    private final FairQueue<Waiting> newRequests = new FairQueue<>();
-    private final SequencedSet<Waiting> newRequestsByAge = new LinkedHashSet<>();
-    private final Set<Grant> granted = new LinkedHashSet<>();
-    private final Holdings<Grant> reserved = new Holdings<>();
-    private boolean preferNewRequest;
-    private boolean newestTurn;
+    private final WaitingPool<Grant> pool;
 
     private Queue(long bytesMax) {
       this.bytesMax = bytesMax;
+      long softCapacity = bytesMax / 4 * 3;
+      long share = bytesMax / 8;
+      var limits =
+          new Limits(
+              bytesMax, softCapacity, share, CONGESTED_NANOS, WAIT_NANOS_MAX / 2, WAIT_NANOS_MAX);
+      this.pool = new WaitingPool<>(limits, clock::nanoTime);
     }
 
     /// Returns the pool's capacity, which is also the most that one response can reserve.
@@ -109,27 +100,24 @@ public final class AnswerBudget {
 
     /// Whether this holder would have to wait now.
     synchronized boolean isFull(Holder holder) {
-      return reserved.total() >= bytesMax
-          || exceedsShare(holder, SMALL_BYTES_MAX)
-          || nextHolderQueue(newRequests) != null
-          || nextHolderQueue(continuations) != null;
-    }
-
-    private boolean exceedsShare(Holder holder, long more) {
-      return reserved.total() + more > bytesMax / 4 * 3 && reserved.heldBy(holder) > bytesMax / 8;
+      return pool.isFull(holder, SMALL_BYTES_MAX);
     }
 
     /// Accounts for a response that is already in memory, without waiting or checking the limit.
     Grant reserveNow(long bytes, ChunkedCall<?, ?> call) {
-      return grant(call.origin().holder(), bytes, call::reset);
+      Grant grant = new Grant(this, call.origin().holder(), call::reset);
+      synchronized (this) {
+        grant.setBytes(bytes);
+      }
+      return grant;
     }
 
     /// Reserves memory for a call's response. A new response stops waiting when the call ends.
     public CompletableFuture<Grant> reserve(long bytes, boolean hasBegun, ChunkedCall<?, ?> call) {
-      Waiting next = enqueue(call.origin().holder(), bytes, hasBegun, call::reset);
+      Grant next = enqueue(call.origin().holder(), bytes, hasBegun, call::reset);
       if (!hasBegun && !next.future.isDone()) {
         call.whenEnded(() -> {
-          if (removeNewRequest(next)) {
+          if (cancel(next)) {
             next.future.completeExceptionally(new RequestFailed(WireError.CANCELED));
           }
         });
@@ -147,89 +135,42 @@ public final class AnswerBudget {
       return enqueue(holder, bytes, hasBegun, onStall).future;
     }
 
-    private Waiting enqueue(Holder holder, long bytes, boolean hasBegun, Runnable onStall) {
-      Waiting next = new Waiting(holder, bytes, onStall, clock.nanoTime());
+    private Grant enqueue(Holder holder, long bytes, boolean hasBegun, Runnable onStall) {
+      Grant next = new Grant(this, holder, onStall);
       synchronized (this) {
-        (hasBegun ? continuations : newRequests).add(holder, next);
-        if (!hasBegun) {
-          newRequestsByAge.add(next);
-        }
+        pool.enqueue(next, bytes, hasBegun);
       }
       grantWaiting();
       return next;
     }
 
-    private synchronized boolean removeNewRequest(Waiting waiting) {
-      newRequests.remove(waiting.holder, waiting);
-      return newRequestsByAge.remove(waiting);
+    private synchronized boolean cancel(Grant waiting) {
+      return pool.cancel(waiting);
     }
 
     private void grantWaiting() {
-      for (Waiting next = grantNextIfFits(); next != null; next = grantNextIfFits()) {
+      for (Grant next = grantNext(); next != null; next = grantNext()) {
         // If the call has ended meanwhile, the recipient releases the grant.
-        next.future.complete(next.grant);
+        next.future.complete(next);
       }
     }
 
-    private synchronized @Nullable Waiting grantNextIfFits() {
-      SequencedSet<Waiting> continuing = nextHolderQueue(continuations);
-      Waiting next = continuing == null || preferNewRequest ? nextNewRequest() : null;
-      if (next == null && continuing != null) {
-        next = continuing.getFirst();
+    private synchronized @Nullable Grant grantNext() {
+      Grant next = pool.grantNext();
+      if (next != null) {
+        ledger.reserve(Share.ANSWERS, next.bytes());
       }
-      if (next == null || (reserved.total() > 0 && reserved.total() + next.bytes > bytesMax)) {
-        return null;
-      }
-      boolean isNew = newRequestsByAge.remove(next);
-      preferNewRequest = !isNew;
-      newestTurn ^= isNew;
-      (isNew ? newRequests : continuations).markServed(next.holder, next);
-      next.grant = grant(next.holder, next.bytes, next.onStall);
       return next;
     }
 
-    /// Returns the waiting requests of the next holder that is within its share.
-    private @Nullable SequencedSet<Waiting> nextHolderQueue(FairQueue<Waiting> queue) {
-      for (SequencedSet<Waiting> line : queue.holderQueues()) {
-        if (!exceedsShare(line.getFirst().holder, line.getFirst().bytes)) {
-          return line;
-        }
-      }
-      return null;
-    }
-
-    /// Picks the next new request: FIFO normally, and LIFO under congestion. Under congestion, many
-    /// of the older requests probably belong to clients that do not read, and a request queued
-    /// behind them would time out. Those clients may be many holders, so every second pick is the
-    /// newest request of any holder.
-    private @Nullable Waiting nextNewRequest() {
-      SequencedSet<Waiting> line = nextHolderQueue(newRequests);
-      if (line == null) {
-        return null;
-      }
-      Waiting first = line.getFirst();
-      Waiting newest = (newestTurn ? newRequestsByAge : line).getLast();
-      boolean congested = clock.nanoTime() - first.sinceNanos >= CONGESTED_NANOS;
-      return congested && !exceedsShare(newest.holder, newest.bytes) ? newest : first;
-    }
-
-    private synchronized Grant grant(Holder holder, long bytes, Runnable onStall) {
-      Grant grant = new Grant(this, holder, onStall, clock.nanoTime());
-      grant.setBytes(bytes);
-      granted.add(grant);
-      return grant;
-    }
-
     private void tick() {
-      long now = clock.nanoTime();
-      List<Waiting> late;
+      List<Grant> late;
       List<Grant> unread;
       synchronized (this) {
-        late =
-            newRequests.stream().filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX).toList();
-        late.forEach(this::removeNewRequest);
-        unread = revokeStalled(now);
-        unread.addAll(revokeSlowOfLargestHolder(now));
+        late = pool.timedOut();
+        late.forEach(pool::cancel);
+        unread = revokeStalled(clock.nanoTime());
+        unread.addAll(revokeSlowOfLargestHolder());
       }
       late.forEach(each ->
           each.future.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
@@ -237,27 +178,18 @@ public final class AnswerBudget {
       grantWaiting();
     }
 
-    /// Selects long-running responses of the largest holder to abort, before a holder without any
-    /// memory times out. This catches clients that read very slowly but never stall.
-    private List<Grant> revokeSlowOfLargestHolder(long now) {
-      Optional<Waiting> starved =
-          newRequestsByAge.stream()
-              .filter(each ->
-                  now - each.sinceNanos >= WAIT_NANOS_MAX / 2 && reserved.heldBy(each.holder) == 0)
-              .findFirst();
+    /// Selects slow responses to abort, before a holder without any memory times out.
+    private List<Grant> revokeSlowOfLargestHolder() {
+      Grant starved = pool.starvedWithoutMemory();
       List<Grant> slow = new ArrayList<>();
-      if (starved.isPresent()) {
-        long wanted = starved.get().bytes;
-        long missing = reserved.total() + wanted - bytesMax;
-        for (Grant grant : reserved.itemsOfLargestAbove(Math.max(wanted, bytesMax / 8))) {
-          if (missing > 0
-              && !grant.revoked
-              && !grant.building
-              && now - grant.grantedNanos >= WAIT_NANOS_MAX / 2) {
+      if (starved != null) {
+        long missing = pool.used() + starved.bytes() - bytesMax;
+        for (Grant grant : pool.evictableFor(starved)) {
+          if (missing > 0 && !grant.revoked && !grant.building) {
             grant.revoked = true;
             slow.add(grant);
           }
-          missing -= grant.revoked ? grant.bytes : 0;
+          missing -= grant.revoked ? grant.bytes() : 0;
         }
       }
       return slow;
@@ -266,19 +198,15 @@ public final class AnswerBudget {
     /// Selects the grants to revoke, longest stalled first: all that exceed the stall timeout, and
     /// as many that exceed the shorter timeout as the waiting requests need.
     private List<Grant> revokeStalled(long now) {
-      long wanted =
-          Stream.concat(continuations.stream(), newRequests.stream())
-              .filter(each -> now - each.sinceNanos >= CONGESTED_NANOS)
-              .mapToLong(each -> each.bytes)
-              .sum();
+      long wanted = pool.congestedBytes();
       List<Grant> longestStalledFirst =
-          granted.stream()
+          pool.granted().stream()
               .filter(each -> !each.building)
-              .sorted(comparingLong(each -> each.sinceNanos - now))
+              .sorted(comparingLong(each -> -each.stalledNanos(now)))
               .toList();
       List<Grant> unread = new ArrayList<>();
       for (Grant grant : longestStalledFirst) {
-        long stalledNanos = now - grant.sinceNanos;
+        long stalledNanos = grant.stalledNanos(now);
         boolean tooLong =
             stalledNanos >= STALL_NANOS_MAX
                 || (wanted > 0 && stalledNanos >= grant.congestedStallTimeoutNanos());
@@ -287,7 +215,7 @@ public final class AnswerBudget {
           unread.add(grant);
         }
         if (grant.revoked) {
-          wanted -= grant.bytes; // This memory is about to be released.
+          wanted -= grant.bytes(); // This memory is about to be released.
         }
       }
       return unread;
@@ -295,13 +223,10 @@ public final class AnswerBudget {
   }
 
   /// The memory reserved for one response.
-  public final class Grant implements ResponsePermit {
+  public final class Grant extends WaitingPool.Entry implements ResponsePermit {
+    private final CompletableFuture<Grant> future = new CompletableFuture<>();
     private final Queue queue;
-    private final Holder holder;
-    private final long grantedNanos;
     private final Runnable onStall;
-    private long sinceNanos;
-    private long bytes;
 
     /// The size of the current write, during which no progress is visible. 0 means the whole grant.
     private long stepBytes;
@@ -310,12 +235,10 @@ public final class AnswerBudget {
     private boolean revoked;
     private boolean released;
 
-    private Grant(Queue queue, Holder holder, Runnable onStall, long sinceNanos) {
-      this.holder = holder;
-      this.grantedNanos = sinceNanos;
+    private Grant(Queue queue, Holder holder, Runnable onStall) {
+      super(holder);
       this.queue = queue;
       this.onStall = onStall;
-      this.sinceNanos = sinceNanos;
     }
 
     /// Suspends the stall timeout until [#recordProgress(long)], because the response is still being built.
@@ -332,13 +255,13 @@ public final class AnswerBudget {
     public void recordProgress(long next) {
       synchronized (queue) {
         building = false;
-        sinceNanos = clock.nanoTime();
+        progressNanos = clock.nanoTime();
         stepBytes = next;
       }
     }
 
     private long congestedStallTimeoutNanos() {
-      long atOnce = stepBytes == 0 ? bytes : stepBytes;
+      long atOnce = stepBytes == 0 ? bytes() : stepBytes;
       return Math.clamp(
           NANOS_PER_STEP * Math.ceilDiv(atOnce, SMALL_BYTES_MAX),
           STALL_NANOS_MAX_IF_FULL,
@@ -366,37 +289,16 @@ public final class AnswerBudget {
         if (released) {
           return;
         }
-        setBytes(0);
         released = true;
-        queue.granted.remove(this);
+        queue.pool.release(this);
+        ledger.release(Share.ANSWERS, bytes());
       }
       queue.grantWaiting();
     }
 
     private void setBytes(long newBytes) {
-      queue.reserved.set(holder, this, newBytes);
-      if (newBytes > bytes) {
-        ledger.reserve(Share.ANSWERS, newBytes - bytes);
-      } else {
-        ledger.release(Share.ANSWERS, bytes - newBytes);
-      }
-      bytes = newBytes;
-    }
-  }
-
-  private static final class Waiting {
-    private final CompletableFuture<Grant> future = new CompletableFuture<>();
-    private final Holder holder;
-    private final long bytes;
-    private final Runnable onStall;
-    private final long sinceNanos;
-    private @Nullable Grant grant;
-
-    private Waiting(Holder holder, long bytes, Runnable onStall, long sinceNanos) {
-      this.holder = holder;
-      this.bytes = bytes;
-      this.onStall = onStall;
-      this.sinceNanos = sinceNanos;
+      ledger.resize(Share.ANSWERS, bytes(), newBytes);
+      queue.pool.grant(this, newBytes);
     }
   }
 }

@@ -2,26 +2,24 @@ package io.coxswain.server.frontend.gateway.limits;
 
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.limits.memory.FairPool;
-import io.coxswain.server.limits.memory.FairQueue;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.limits.memory.Holdings;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.memory.WaitingPool;
+import io.coxswain.server.limits.memory.WaitingPool.Limits;
 import io.coxswain.server.limits.pacing.Pacing;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.SequencedSet;
-import org.jspecify.annotations.Nullable;
 
 /// Charges incoming requests to [Share#REQUESTS] from their first bytes on. Thread-safe and
 /// non-blocking.
 ///
 /// Requests up to [#WINDOW_BYTES] need no admission. A larger one is paused at that size until
-/// there is memory for all of it. Half of the share is for large requests, and holders are admitted
-/// round-robin. Clients that write large values are thus slowed down rather than rejected, and a
-/// client that never finishes its request cannot block others for long.
+/// there is memory for all of it in a [WaitingPool] of half the share. Clients that write large
+/// values are thus slowed down rather than rejected, and a client that never finishes its request
+/// cannot block others for long.
 ///
 /// A call can keep its request for as long as it is open, so requests also count against
 /// [#openRequests()] until their calls end.
@@ -73,16 +71,13 @@ public final class InboundBudget {
   private final int bodyBytesMax;
 
   private final FairPool openRequests;
-  private final FairQueue<Arrival> waiting = new FairQueue<>();
+  private final WaitingPool<Arrival> large;
 
   /// Small requests, and the first bytes of large ones that wait.
   private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
 
   /// The incomplete small requests, longest idle first.
   private final SequencedSet<Arrival> free = new LinkedHashSet<>();
-
-  private final Collection<Arrival> admitted = new LinkedHashSet<>();
-  private final Holdings<Arrival> admittedBytes = new Holdings<>();
 
   /// @param bodyBytesMax the size limit for the body of one HTTP request
   public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users, Pacing pacing) {
@@ -91,6 +86,11 @@ public final class InboundBudget {
     this.connections = new ConnectionLimit(memory, clock, users, pacing);
     this.openRequests = new FairPool(memory.plan()::openRequestBytes);
     this.bodyBytesMax = bodyBytesMax;
+    long half = memory.bytesMax(Share.REQUESTS) / 2;
+    // One holder can fill the pool, and its requests are always admitted in order.
+    var limits =
+        new Limits(half, Long.MAX_VALUE, 0, Long.MAX_VALUE, IDLE_NANOS_MAX, WAIT_NANOS_MAX);
+    this.large = new WaitingPool<>(limits, clock::nanoTime);
   }
 
   public ConnectionLimit connections() {
@@ -121,47 +121,28 @@ public final class InboundBudget {
   public synchronized void tick() {
     connections.tick();
     long now = clock.nanoTime();
-    for (Arrival each : List.copyOf(admitted)) {
-      if (each.state == State.SERVED && now - each.sinceNanos >= SERVICE_NANOS_MAX) {
-        each.end();
-      } else if (each.state == State.ADMITTED
-          && !waiting.isEmpty()
-          && now - each.sinceNanos >= IDLE_NANOS_MAX) {
-        each.refuse();
+    for (Arrival each : large.granted()) {
+      if (each.state == State.SERVED
+          ? each.stalledNanos(now) >= SERVICE_NANOS_MAX
+          : large.hasWaiting() && each.stalledNanos(now) >= IDLE_NANOS_MAX) {
+        each.evict();
       }
     }
-    evictSlowSenders(now);
-    waiting.stream()
-        .filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX)
-        .toList()
-        .forEach(Arrival::refuse);
+    for (Arrival starved : large.starved()) {
+      for (Arrival slow : large.evictableFor(starved)) {
+        if (starved.state == State.WAITING) {
+          slow.evict();
+        }
+      }
+    }
+    large.timedOut().forEach(Arrival::refuse);
     admitNext();
-  }
-
-  /// Evicts the largest holder's slow requests when a smaller holder waits. This catches senders
-  /// that trickle bytes and so never hit the idle timeout.
-  private void evictSlowSenders(long now) {
-    for (Arrival next : waiting.holderQueues().stream().map(SequencedSet::getFirst).toList()) {
-      long level = admittedBytes.heldBy(next.holder) + next.cost();
-      for (Arrival slow : List.copyOf(admittedBytes.itemsOfLargestAbove(level))) {
-        if (next.state != State.WAITING
-            || now - next.sinceNanos < IDLE_NANOS_MAX
-            || now - slow.admittedNanos < IDLE_NANOS_MAX) {
-          break;
-        }
-        if (slow.state == State.SERVED) {
-          slow.end();
-        } else {
-          slow.refuse();
-        }
-      }
-    }
   }
 
   /// When small requests fill the share, rejects those that have stalled, and then the newest of the largest holder.
   private void makeRoomFor(Arrival last) {
     while (isOverdrawn() && (last.state == State.FREE || last.state == State.WAITING)) {
-      if (!free.isEmpty() && clock.nanoTime() - free.getFirst().sinceNanos >= IDLE_NANOS_MAX) {
+      if (!free.isEmpty() && free.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
         free.getFirst().refuse();
       } else {
         SequencedSet<Arrival> larger =
@@ -175,44 +156,25 @@ public final class InboundBudget {
   /// small requests keep the other half.
   private boolean isOverdrawn() {
     long all = memory.bytesMax(Share.REQUESTS);
-    long oversizedExcess = Math.max(0, admittedBytes.total() - all / 2);
+    long oversizedExcess = Math.max(0, large.used() - all / 2);
     return memory.used(Share.REQUESTS) - oversizedExcess > all;
   }
 
   private void admitNext() {
-    for (Arrival next = pollIfFits(); next != null; next = pollIfFits()) {
+    for (Arrival next = large.grantNext(); next != null; next = large.grantNext()) {
       next.admit();
-      next.sender.resume(next.declaredBytes);
     }
-  }
-
-  private @Nullable Arrival pollIfFits() {
-    Arrival next = waiting.peek();
-    if (next == null || !fits(next.cost())) {
-      return null;
-    }
-    waiting.markServed(next.holder, next);
-    return next;
-  }
-
-  private boolean fits(long bytes) {
-    return admitted.isEmpty()
-        || admittedBytes.total() + bytes <= memory.bytesMax(Share.REQUESTS) / 2;
   }
 
   /// The memory accounting for one request, or for one message at a time of a stream.
-  public final class Arrival {
-    private final Holder holder;
+  public final class Arrival extends WaitingPool.Entry {
     private final int heldPerByte;
     private final Sender sender;
     private State state = State.FREE;
-    private long declaredBytes;
     private long reservedBytes;
-    private long sinceNanos;
-    private long admittedNanos;
 
     private Arrival(Holder holder, int heldPerByte, Sender sender) {
-      this.holder = holder;
+      super(holder);
       this.heldPerByte = heldPerByte;
       this.sender = sender;
     }
@@ -231,7 +193,7 @@ public final class InboundBudget {
             setReservedBytes(bytes * heldPerByte);
             makeRoomFor(this);
           }
-          case ADMITTED -> sinceNanos = clock.nanoTime();
+          case ADMITTED -> progressNanos = clock.nanoTime();
           case SERVED, ENDED -> {}
         }
       }
@@ -246,7 +208,7 @@ public final class InboundBudget {
       synchronized (InboundBudget.this) {
         if (state == State.ADMITTED && !WaitingRoutes.contains(target)) {
           state = State.SERVED;
-          sinceNanos = clock.nanoTime();
+          progressNanos = clock.nanoTime();
         } else if (state != State.SERVED) {
           end();
         }
@@ -270,6 +232,15 @@ public final class InboundBudget {
       admitNext();
     }
 
+    /// Releases an admitted request's memory, and rejects the request if it is incomplete.
+    private void evict() {
+      if (state == State.SERVED) {
+        end();
+      } else {
+        refuse();
+      }
+    }
+
     private void refuse() {
       if (state != State.ENDED) {
         unregister();
@@ -282,62 +253,47 @@ public final class InboundBudget {
     private void unregister() {
       switch (state) {
         case FREE -> free.remove(this);
-        case WAITING -> waiting.remove(holder, this);
-        case ADMITTED, SERVED -> {
-          admitted.remove(this);
-          admittedBytes.set(holder, this, 0);
-        }
+        case WAITING -> large.cancel(this);
+        case ADMITTED, SERVED -> large.release(this);
         case ENDED -> {}
       }
       setReservedBytes(0);
     }
 
     private void begin(long bytes, long totalBytes) {
-      declaredBytes =
-          Math.min(totalBytes, bodyBytesMax); // A longer request is rejected when it is read.
-      sinceNanos = clock.nanoTime();
+      progressNanos = clock.nanoTime();
       free.remove(this);
       free.add(this);
       setReservedBytes(bytes * heldPerByte);
       if (totalBytes > WINDOW_BYTES) {
-        requestAdmission();
+        // A request above the size limit is rejected when it is read.
+        requestAdmission(Math.min(totalBytes, bodyBytesMax) * heldPerByte);
       }
       if (state != State.ADMITTED) {
         makeRoomFor(this);
       }
     }
 
-    private void requestAdmission() {
+    private void requestAdmission(long cost) {
       free.remove(this);
-      if (waiting.isEmpty() && fits(cost())) {
+      if (!large.hasWaiting() && large.fits(cost)) {
+        large.grant(this, cost);
         admit();
-        sender.resume(declaredBytes);
       } else {
         state = State.WAITING;
-        waiting.add(holder, this);
+        large.enqueue(this, cost, false);
         sender.pause();
       }
     }
 
     private void admit() {
       state = State.ADMITTED;
-      sinceNanos = clock.nanoTime();
-      admitted.add(this);
-      admittedNanos = sinceNanos;
-      admittedBytes.set(holder, this, cost());
-      setReservedBytes(cost());
-    }
-
-    private long cost() {
-      return declaredBytes * heldPerByte;
+      setReservedBytes(bytes());
+      sender.resume(bytes() / heldPerByte);
     }
 
     private void setReservedBytes(long bytes) {
-      if (bytes > reservedBytes) {
-        memory.reserve(Share.REQUESTS, bytes - reservedBytes);
-      } else {
-        memory.release(Share.REQUESTS, reservedBytes - bytes);
-      }
+      memory.resize(Share.REQUESTS, reservedBytes, bytes);
       reservedBytes = bytes;
       unadmittedBytes.set(holder, this, state == State.ADMITTED ? 0 : bytes);
     }

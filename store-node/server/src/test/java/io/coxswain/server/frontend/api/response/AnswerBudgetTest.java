@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.base.fault.RequestFailed;
-import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.base.world.FakeClock;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.MemoryPlan;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /// Who gets memory for an answer, when, and who loses it.
 class AnswerBudgetTest {
   private final Ledger ledger = new Ledger(MemoryPlan.DEFAULT);
-  private final ToldClock clock = new ToldClock();
+  private final FakeClock clock = new FakeClock();
   private final AnswerBudget budget = new AnswerBudget(ledger, clock);
   private final AnswerBudget.Queue large = budget.large();
   private final AtomicInteger resets = new AtomicInteger();
@@ -56,10 +56,10 @@ class AnswerBudgetTest {
     CompletableFuture<AnswerBudget.Grant> waiting = take(1);
     CompletableFuture<AnswerBudget.Grant> begun =
         large.reserve(newClient(), 1, true, resets::incrementAndGet);
-    clock.pass(Duration.ofSeconds(9));
+    pass(Duration.ofSeconds(9));
     assertThat(waiting).isNotDone();
 
-    clock.pass(Duration.ofSeconds(1));
+    pass(Duration.ofSeconds(1));
     assertThat(waiting)
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
@@ -73,10 +73,10 @@ class AnswerBudgetTest {
   @Test
   void whoTakesNothingForHalfAMinuteLosesTheAnswer() {
     AnswerBudget.Grant unread = take(large.bytesMax()).join();
-    clock.pass(Duration.ofSeconds(29));
+    pass(Duration.ofSeconds(29));
     assertThat(resets).hasValue(0);
 
-    clock.pass(Duration.ofSeconds(1));
+    pass(Duration.ofSeconds(1));
     assertThat(resets).hasValue(1);
     unread.release();
     assertThat(take(large.bytesMax())).isCompleted();
@@ -92,13 +92,13 @@ class AnswerBudgetTest {
     CompletableFuture<AnswerBudget.Grant> reader = take(piece);
     for (int i = 0; i < 6; i++) {
       assertThat(reader).isNotDone();
-      clock.pass(Duration.ofMillis(900));
+      pass(Duration.ofMillis(900));
       Objects.requireNonNull(unread.get("unread 0"))
           .recordProgress(1); // its client has taken something
     }
     assertThat(reader).as("one of them makes room for one").isCompleted();
     assertThat(unread).hasSize(9).containsKey("unread 0");
-    clock.pass(Duration.ofSeconds(20));
+    pass(Duration.ofSeconds(20));
     assertThat(unread).as("nobody waits any more").hasSize(9);
   }
 
@@ -106,9 +106,9 @@ class AnswerBudgetTest {
   void aClientWhosePacketsWereLostKeepsItsAnswerForSomeSeconds() {
     AnswerBudget.Grant piece = take(AnswerBudget.SMALL_BYTES_MAX).join();
     CompletableFuture<AnswerBudget.Grant> waiting = take(large.bytesMax());
-    clock.pass(Duration.ofMillis(3900));
+    pass(Duration.ofMillis(3900));
     assertThat(resets).hasValue(0);
-    clock.pass(Duration.ofMillis(100));
+    pass(Duration.ofMillis(100));
     assertThat(resets).hasValue(1);
     piece.release();
     assertThat(waiting).as("who waits is still there").isCompleted();
@@ -123,7 +123,7 @@ class AnswerBudgetTest {
     }
     CompletableFuture<AnswerBudget.Grant> reader = take(piece);
     for (int i = 0; i < 20 && !reader.isDone(); i++) {
-      clock.pass(Duration.ofMillis(250));
+      pass(Duration.ofMillis(250));
     }
     assertThat(reader).isCompleted();
   }
@@ -133,7 +133,7 @@ class AnswerBudgetTest {
   void anAnswerThatIsBeingMadeIsNotTakenBack() {
     take(large.bytesMax()).join().markBuilding();
     CompletableFuture<AnswerBudget.Grant> waiting = take(1);
-    clock.pass(Duration.ofSeconds(40));
+    pass(Duration.ofSeconds(40));
     assertThat(resets).hasValue(0);
     assertThat(waiting).isCompletedExceptionally();
   }
@@ -157,7 +157,7 @@ class AnswerBudgetTest {
 
     for (int second = 0; second < 6; second++) {
       slow.recordProgress(1);
-      clock.pass(Duration.ofSeconds(1));
+      pass(Duration.ofSeconds(1));
     }
 
     assertThat(resets).hasValue(1);
@@ -194,22 +194,8 @@ class AnswerBudgetTest {
     return Holder.connection(++clients);
   }
 
-  private final class ToldClock implements Clock {
-    private long nanos;
-
-    void pass(Duration time) {
-      nanos += time.toNanos();
-      budget.tick();
-    }
-
-    @Override
-    public long nanoTime() {
-      return nanos;
-    }
-
-    @Override
-    public long wallMillis() {
-      return 0;
-    }
+  private void pass(Duration time) {
+    clock.advanceNanos(time.toNanos());
+    budget.tick();
   }
 }

@@ -1,0 +1,218 @@
+package io.coxswain.server.limits.memory;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A bounded pool whose requests wait while it is full. Holders are served round-robin.
+///
+/// The pool selects the entries to grant, reject or evict, and its owner notifies their clients.
+/// Not thread-safe: the owner's lock guards the pool and its entries.
+///
+/// @param <T> a request or a response
+public final class WaitingPool<T extends WaitingPool.Entry> {
+  /// @param capacity the size of the pool. A larger entry is granted when the pool is empty.
+  /// @param softCapacity the part of the pool that a holder with more than `share` can use
+  /// @param share a holder with at most this many bytes is not evicted for being the largest
+  /// @param congestedNanos the wait after which the newest entries are served first
+  /// @param starvedNanos the wait after which an entry can evict grants that are at least as old
+  /// @param timeoutNanos the wait after which an entry is rejected
+  public record Limits(
+      long capacity,
+      long softCapacity,
+      long share,
+      long congestedNanos,
+      long starvedNanos,
+      long timeoutNanos) {}
+
+  /// The pool's state for one request or response. Owners extend it to save an allocation.
+  public abstract static class Entry {
+    public final Holder holder;
+
+    /// When the entry was granted or its client last made progress. The owner advances it.
+    protected long progressNanos;
+
+    /// When the entry was queued or, once it is granted, when it was granted.
+    long sinceNanos;
+
+    long bytes;
+
+    protected Entry(Holder holder) {
+      this.holder = holder;
+    }
+
+    public final long bytes() {
+      return bytes;
+    }
+
+    public final long stalledNanos(long now) {
+      return now - progressNanos;
+    }
+  }
+
+  private final Limits limits;
+  private final LongSupplier nanoTime;
+
+  /// Continuations and new entries are served alternately, so that neither can starve the other.
+  private final FairQueue<T> continuations = new FairQueue<>();
+
+  private final FairQueue<T> newEntries = new FairQueue<>();
+  private final SequencedSet<T> newEntriesByAge = new LinkedHashSet<>();
+  private final Set<T> granted = new LinkedHashSet<>();
+  private final Holdings<T> holdings = new Holdings<>();
+  private boolean preferNewEntry;
+  private boolean newestTurn;
+
+  public WaitingPool(Limits limits, LongSupplier nanoTime) {
+    this.limits = limits;
+    this.nanoTime = nanoTime;
+  }
+
+  public long used() {
+    return holdings.total();
+  }
+
+  public boolean hasWaiting() {
+    return !newEntries.isEmpty() || !continuations.isEmpty();
+  }
+
+  public boolean fits(long bytes) {
+    return used() == 0 || used() + bytes <= limits.capacity;
+  }
+
+  /// Whether the pool is used up, others are due first, or `bytes` would exceed the holder's limit.
+  public boolean isFull(Holder holder, long bytes) {
+    return used() >= limits.capacity
+        || exceedsShare(holder, bytes)
+        || nextHolderQueue(newEntries) != null
+        || nextHolderQueue(continuations) != null;
+  }
+
+  /// Queues an entry for [#grantNext()].
+  ///
+  /// @param continuation whether it continues a transfer; if so, it waits until it is granted
+  public void enqueue(T entry, long bytes, boolean continuation) {
+    entry.bytes = bytes;
+    entry.sinceNanos = nanoTime.getAsLong();
+    (continuation ? continuations : newEntries).add(entry.holder, entry);
+    if (!continuation) {
+      newEntriesByAge.add(entry);
+    }
+  }
+
+  /// Removes a new entry from the queue, and returns whether it was waiting.
+  public boolean cancel(T entry) {
+    newEntries.remove(entry.holder, entry);
+    return newEntriesByAge.remove(entry);
+  }
+
+  /// Grants and returns the entry whose turn it is, or returns null if it does not fit.
+  public @Nullable T grantNext() {
+    if (!hasWaiting()) {
+      return null;
+    }
+    SequencedSet<T> continuing = nextHolderQueue(continuations);
+    T next = continuing == null || preferNewEntry ? nextNewEntry() : null;
+    if (next == null && continuing != null) {
+      next = continuing.getFirst();
+    }
+    if (next == null || !fits(next.bytes)) {
+      return null;
+    }
+    boolean isNew = newEntriesByAge.remove(next);
+    preferNewEntry = !isNew;
+    newestTurn ^= isNew;
+    (isNew ? newEntries : continuations).markServed(next.holder, next);
+    grant(next, next.bytes);
+    return next;
+  }
+
+  /// Grants an entry that is not queued, or resizes a granted one, without checking the limits.
+  public void grant(T entry, long bytes) {
+    if (granted.add(entry)) {
+      entry.sinceNanos = nanoTime.getAsLong();
+      entry.progressNanos = entry.sinceNanos;
+    }
+    entry.bytes = bytes;
+    holdings.set(entry.holder, entry, bytes);
+  }
+
+  public void release(T entry) {
+    granted.remove(entry);
+    holdings.set(entry.holder, entry, 0);
+  }
+
+  /// Returns a copy of the granted entries, oldest first.
+  public List<T> granted() {
+    return List.copyOf(granted);
+  }
+
+  /// Returns the waiting entries that the owner must cancel and reject.
+  public List<T> timedOut() {
+    return olderThan(limits.timeoutNanos, newEntries.stream()).toList();
+  }
+
+  /// Returns the total size of the entries that have waited for [Limits#congestedNanos()].
+  public long congestedBytes() {
+    Stream<T> waiting = Stream.concat(continuations.stream(), newEntries.stream());
+    return olderThan(limits.congestedNanos, waiting).mapToLong(Entry::bytes).sum();
+  }
+
+  /// Returns the oldest starved entry of each holder, in round-robin order.
+  public List<T> starved() {
+    Stream<T> oldest = newEntries.holderQueues().stream().map(SequencedSet::getFirst);
+    return olderThan(limits.starvedNanos, oldest).toList();
+  }
+
+  /// Returns the oldest starved entry whose holder has no memory, or null.
+  public @Nullable T starvedWithoutMemory() {
+    return olderThan(limits.starvedNanos, newEntriesByAge.stream())
+        .filter(each -> holdings.heldBy(each.holder) == 0)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// Returns the largest holder's old grants, oldest first, if it has more than the starved entry's
+  /// holder would have. This catches clients that are very slow but never stall.
+  public List<T> evictableFor(T starved) {
+    long level = Math.max(holdings.heldBy(starved.holder) + starved.bytes, limits.share);
+    return olderThan(limits.starvedNanos, holdings.itemsOfLargestAbove(level).stream()).toList();
+  }
+
+  private Stream<T> olderThan(long nanos, Stream<T> entries) {
+    long now = nanoTime.getAsLong();
+    return entries.filter(each -> now - each.sinceNanos >= nanos);
+  }
+
+  private boolean exceedsShare(Holder holder, long more) {
+    return used() + more > limits.softCapacity && holdings.heldBy(holder) > limits.share;
+  }
+
+  /// Returns the waiting entries of the next holder that is within its share.
+  private @Nullable SequencedSet<T> nextHolderQueue(FairQueue<T> queue) {
+    for (SequencedSet<T> entries : queue.holderQueues()) {
+      if (!exceedsShare(entries.getFirst().holder, entries.getFirst().bytes)) {
+        return entries;
+      }
+    }
+    return null;
+  }
+
+  /// Picks the next new entry: FIFO normally, and LIFO under congestion. Under congestion, many of
+  /// the older entries probably belong to stalled clients, and an entry queued behind them would
+  /// time out. Those clients may be many holders, so every second pick is the newest of any holder.
+  private @Nullable T nextNewEntry() {
+    SequencedSet<T> entries = nextHolderQueue(newEntries);
+    if (entries == null) {
+      return null;
+    }
+    T first = entries.getFirst();
+    T newest = (newestTurn ? newEntriesByAge : entries).getLast();
+    boolean congested = nanoTime.getAsLong() - first.sinceNanos >= limits.congestedNanos;
+    return congested && !exceedsShare(newest.holder, newest.bytes) ? newest : first;
+  }
+}
