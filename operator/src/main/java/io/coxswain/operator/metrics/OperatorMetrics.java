@@ -48,11 +48,10 @@ public final class OperatorMetrics implements AutoCloseable {
 
   /// Makes every timer a histogram, those of libraries included.
   private static final class Buckets implements MeterFilter {
-    private static final double NANOS_PER_SECOND = 1e9;
     private static final DistributionStatisticConfig CONFIG =
         DistributionStatisticConfig.builder()
             .serviceLevelObjectives(
-                BOUNDS_SECONDS.stream().mapToDouble(bound -> bound * NANOS_PER_SECOND).toArray())
+                BOUNDS_SECONDS.stream().mapToDouble(bound -> bound * 1e9).toArray())
             .build();
 
     @Override

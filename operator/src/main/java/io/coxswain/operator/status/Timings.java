@@ -1,5 +1,7 @@
 package io.coxswain.operator.status;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.crd.v1alpha1.TimingStatusBuilder;
 import io.coxswain.crd.v1alpha1.TimingStatusFindingBuilder;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// Computes `status.timing`: the current heartbeat interval and election timeout, the reason for
 /// them, and the measurements behind them.
 final class Timings {
-  private static final long NANOS_PER_MICRO = 1000;
   private static final long FIRST_EPOCH = 1;
 
   /// With fewer samples, the 99th percentile is just the slowest response, which usually comes from
@@ -73,7 +74,7 @@ final class Timings {
         .rtt(rtt(view, source))
         .fsyncP99Micros(worstMicros(view, MemberReport::syncP99Nanos))
         .pauseP99Micros(worstMicros(view, MemberReport::pauseP99Nanos))
-        .contactGapP999Micros(TwoDigits.of(source.timing().contactGapP999Nanos() / NANOS_PER_MICRO))
+        .contactGapP999Micros(micros(source.timing().contactGapP999Nanos()))
         .recommended(
             tuning
                 .flatMap(Tuning::target)
@@ -187,8 +188,8 @@ final class Timings {
         .max(java.util.Comparator.comparingLong(MemberReport.Link::p99Nanos))
         .map(link ->
             new TimingStatus.Rtt(
-                TwoDigits.of(link.p50Nanos() / NANOS_PER_MICRO),
-                TwoDigits.of(link.p99Nanos() / NANOS_PER_MICRO),
+                micros(link.p50Nanos()),
+                micros(link.p99Nanos()),
                 pods.getOrDefault(source.memberId(), "the leader")
                     + " to "
                     + pods.get(link.memberId())))
@@ -196,12 +197,15 @@ final class Timings {
   }
 
   private static long worstMicros(ClusterView view, ToLongFunction<MemberReport> nanos) {
-    return TwoDigits.of(
+    return micros(
         view.answers().values().stream()
-                .flatMap(answer -> answer.response().stream())
-                .mapToLong(nanos)
-                .max()
-                .orElse(0)
-            / NANOS_PER_MICRO);
+            .flatMap(answer -> answer.response().stream())
+            .mapToLong(nanos)
+            .max()
+            .orElse(0));
+  }
+
+  private static long micros(long nanos) {
+    return TwoDigits.of(NANOSECONDS.toMicros(nanos));
   }
 }

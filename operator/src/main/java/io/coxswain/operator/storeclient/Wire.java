@@ -1,5 +1,7 @@
 package io.coxswain.operator.storeclient;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.coxswain.api.admin.AddLearner;
 import io.coxswain.api.admin.ChangeMembershipRequest;
 import io.coxswain.api.admin.ConfigureSpaceRequest;
@@ -30,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts between the admin protocol's messages and the operator's types.
 final class Wire {
-  private static final long NANOS_PER_MILLI = 1_000_000;
-
   /// The CRD's limit. The API server would reject the whole status if the version were longer.
   private static final int VERSION_CHARACTERS_MAX = 64;
 
@@ -212,9 +212,9 @@ final class Wire {
   static SetTimingRequest request(long expectedEpoch, Timing timing) {
     return SetTimingRequest.newBuilder()
         .setExpectedEpoch(expectedEpoch)
-        .setHeartbeatNanos(timing.heartbeatMillis() * NANOS_PER_MILLI)
-        .setElectionNanos(timing.electionMillis() * NANOS_PER_MILLI)
-        .setJitterNanos(timing.jitterMillis() * NANOS_PER_MILLI)
+        .setHeartbeatNanos(MILLISECONDS.toNanos(timing.heartbeatMillis()))
+        .setElectionNanos(MILLISECONDS.toNanos(timing.electionMillis()))
+        .setJitterNanos(MILLISECONDS.toNanos(timing.jitterMillis()))
         .build();
   }
 

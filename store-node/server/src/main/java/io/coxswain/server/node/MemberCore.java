@@ -1,5 +1,7 @@
 package io.coxswain.server.node;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.coxswain.raft.Timing;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.lane.Mailbox;
@@ -48,8 +50,6 @@ import java.io.IOException;
 ///         watch, lessor <-------- Applier -> StateFlusher (flush, truncate the WAL)
 /// ```
 public final class MemberCore {
-  private static final long NANOS_PER_MILLI = 1_000_000L;
-
   private MemberCore() {}
 
   /// The collaborators that the lanes need from outside the core.
@@ -200,8 +200,8 @@ public final class MemberCore {
   /// an election timeout where etcd uses a whole one. Less is enough because timers expire in rank
   /// order, and one of two simultaneous candidates yields.
   public static Timing configuredTiming(NodeConfig.Timing timing) {
-    long electionNanos = timing.electionMillis() * NANOS_PER_MILLI;
+    long electionNanos = MILLISECONDS.toNanos(timing.electionMillis());
     return new Timing(
-        0, timing.heartbeatMillis() * NANOS_PER_MILLI, electionNanos, electionNanos / 2);
+        0, MILLISECONDS.toNanos(timing.heartbeatMillis()), electionNanos, electionNanos / 2);
   }
 }

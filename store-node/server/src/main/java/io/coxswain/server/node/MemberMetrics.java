@@ -49,8 +49,6 @@ import java.util.function.ToDoubleFunction;
 /// Registers a member's metrics, under etcd's names where they exist. Gauges are computed from the
 /// member's state on each scrape.
 final class MemberMetrics {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final Metrics metrics;
   private final PeerMetrics links;
   private final AtomicLong walBytes = new AtomicLong();
@@ -65,7 +63,7 @@ final class MemberMetrics {
     DoubleConsumer seconds = metrics.histogram(WAL_FSYNC);
     metrics.registerCallback(WAL_BYTES, walBytes::doubleValue);
     return (nanos, bytes) -> {
-      seconds.accept(nanos / NANOS_PER_SECOND);
+      seconds.accept(nanos / 1e9);
       walBytes.addAndGet(bytes);
     };
   }
@@ -82,7 +80,7 @@ final class MemberMetrics {
 
   private LongConsumer nanosObserver(Metric histogram) {
     DoubleConsumer seconds = metrics.histogram(histogram);
-    return nanos -> seconds.accept(nanos / NANOS_PER_SECOND);
+    return nanos -> seconds.accept(nanos / 1e9);
   }
 
   WorkObserver workObserver(Clock clock) {
@@ -242,7 +240,7 @@ final class MemberMetrics {
         () -> perPeer(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));
     metrics.registerMultiCallback(DISCONNECTS, () -> this.links.disconnects(local));
     metrics.registerMultiCallback(
-        LINK_P99, () -> perPeer(links, List::of, link -> link.rttP99Nanos() / NANOS_PER_SECOND));
+        LINK_P99, () -> perPeer(links, List::of, link -> link.rttP99Nanos() / 1e9));
     metrics.registerMultiCallback(LINK_LOSS, () -> perPeer(links, List::of, LinkFigures::loss));
   }
 
@@ -271,7 +269,7 @@ final class MemberMetrics {
   }
 
   private void bindSeconds(Metric metric, LongSupplier nanos) {
-    metrics.registerCallback(metric, () -> nanos.getAsLong() / NANOS_PER_SECOND);
+    metrics.registerCallback(metric, () -> nanos.getAsLong() / 1e9);
   }
 
   private static double oneIf(BooleanSupplier holds) {

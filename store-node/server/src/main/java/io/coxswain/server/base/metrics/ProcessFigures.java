@@ -15,18 +15,16 @@ final class ProcessFigures {
   private static final Path LIMITS = Path.of("/proc/self/limits");
   private static final Path NETWORK = Path.of("/proc/self/net/netstat");
   private static final String ADDRESS_SPACE = "Max address space";
-  private static final double NANOS_PER_SECOND = 1e9;
-  private static final double MILLIS_PER_SECOND = 1e3;
   private static final double BYTES_PER_KIB = 1024;
 
   void bindTo(Metrics metrics) {
     var runtime = ManagementFactory.getRuntimeMXBean();
     metrics.registerCallback(
-        Metric.PROCESS_START, () -> runtime.getStartTime() / MILLIS_PER_SECOND);
+        Metric.PROCESS_START, () -> runtime.getStartTime() / 1e3);
     if (ManagementFactory.getOperatingSystemMXBean()
         instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
       metrics.registerCallback(
-          Metric.PROCESS_CPU, () -> Math.max(0, unix.getProcessCpuTime()) / NANOS_PER_SECOND);
+          Metric.PROCESS_CPU, () -> Math.max(0, unix.getProcessCpuTime()) / 1e9);
       metrics.registerCallback(Metric.PROCESS_FDS, unix::getOpenFileDescriptorCount);
       metrics.registerCallback(Metric.PROCESS_FDS_MAX, unix::getMaxFileDescriptorCount);
       metrics.registerCallback(Metric.FDS_USED, unix::getOpenFileDescriptorCount);

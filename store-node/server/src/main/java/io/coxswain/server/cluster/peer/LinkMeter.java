@@ -10,8 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures the network path to one member, across all links to it. Thread-safe.
 public final class LinkMeter {
-  private static final double MICROS_PER_MILLI = 1e3;
-
   /// A peer counts as heard for this long after a probe. It sends two probes a second.
   private static final long HEARD_NANOS = 3_000_000_000L;
 
@@ -137,8 +135,8 @@ public final class LinkMeter {
             .setConnected(upSinceNanos.isPresent())
             .setHeard(now - heardNanos.orElse(now - HEARD_NANOS) < HEARD_NANOS)
             .setPeerSettling(peerSettling)
-            .setTcpRoundTripMillis(tcpRoundTripMicros / MICROS_PER_MILLI)
-            .setTcpRtoMillis(tcpRtoMicros / MICROS_PER_MILLI)
+            .setTcpRoundTripMillis(tcpRoundTripMicros / 1e3)
+            .setTcpRtoMillis(tcpRtoMicros / 1e3)
             .setDamaged(damaged.summary(now))
             .build());
   }

@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 
 /// Records peer traffic metrics for each member. Thread-safe.
 public final class PeerMetrics implements LinkObserver {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final Metrics metrics;
   private final SnapshotMetrics snapshots;
   private final Map<Long, Peer> peers = new ConcurrentHashMap<>();
@@ -44,7 +42,7 @@ public final class PeerMetrics implements LinkObserver {
 
   @Override
   public void roundTrip(long peer, long nanos) {
-    metricsOf(peer).roundTrip.accept(nanos / NANOS_PER_SECOND);
+    metricsOf(peer).roundTrip.accept(nanos / 1e9);
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.coxswain.server.cluster.peer;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 /// Limits the byte rate of a stream by delaying each chunk according to the size of the previous
 /// one.
 final class RateLimiter {
-  private static final long NANOS_PER_SECOND = 1_000_000_000L;
-
   /// The most unused time that carries over. Some must, or a late timer would lower the rate. The
   /// limit prevents a burst after the receiver has stalled.
   private static final long LATE_NANOS_MAX = 20_000_000L;
@@ -32,7 +32,7 @@ final class RateLimiter {
   void recordSent(int bytes, long nowNanos) {
     if (bytesPerSecond > 0) {
       long lateNanos = Math.min(nowNanos - dueAtNanos, LATE_NANOS_MAX);
-      dueAtNanos = nowNanos - lateNanos + bytes * NANOS_PER_SECOND / bytesPerSecond;
+      dueAtNanos = nowNanos - lateNanos + SECONDS.toNanos(bytes) / bytesPerSecond;
     }
   }
 }

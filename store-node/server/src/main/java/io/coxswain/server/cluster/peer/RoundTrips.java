@@ -1,5 +1,7 @@
 package io.coxswain.server.cluster.peer;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.server.base.platform.TcpInfo;
 import io.coxswain.server.base.world.Clock;
@@ -27,7 +29,6 @@ final class RoundTrips {
   private static final int RETRANSMISSIONS_MIN = 3;
 
   private static final long LATE_NANOS = 50_000_000;
-  private static final long NANOS_PER_MICRO = 1000;
 
   private final Distance distance = new Distance();
   private final PeakLog kernelDelays = new PeakLog(PeakLog.NOISE, WINDOW);
@@ -111,10 +112,10 @@ final class RoundTrips {
   /// @param direct whether the connection ends at the other member
   synchronized void recordTcpInfo(long nowNanos, TcpInfo kernel, boolean direct) {
     if (direct && kernel.minimumMicros() > 0) {
-      long smoothed = kernel.roundTripMicros() * NANOS_PER_MICRO;
-      distance.recordKernelRtt(nowNanos, kernel.minimumMicros() * NANOS_PER_MICRO, smoothed);
+      long smoothed = MICROSECONDS.toNanos(kernel.roundTripMicros());
+      distance.recordKernelRtt(nowNanos, MICROSECONDS.toNanos(kernel.minimumMicros()), smoothed);
       // One late acknowledgement raises this by five eighths of its delay.
-      kernelTailNanos = smoothed + 2 * kernel.variationMicros() * NANOS_PER_MICRO;
+      kernelTailNanos = smoothed + 2 * MICROSECONDS.toNanos(kernel.variationMicros());
     } else {
       distance.clearKernelRtt();
       kernelTailNanos = 0;

@@ -15,8 +15,6 @@ import java.util.stream.Collectors;
 /// Records snapshot transfer metrics for each member. A member's series appears with its first
 /// snapshot. Thread-safe.
 final class SnapshotMetrics implements SnapshotObserver {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final Metrics metrics;
   private final DoubleConsumer fileSyncs;
   private final DoubleConsumer saves;
@@ -49,15 +47,15 @@ final class SnapshotMetrics implements SnapshotObserver {
     count(sent ? SNAPSHOTS_SENT : SNAPSHOTS_RECEIVED, name);
     metrics
         .histogram(sent ? SNAPSHOTS_SENT_TIME : SNAPSHOTS_RECEIVED_TIME, name)
-        .accept(nanos / NANOS_PER_SECOND);
+        .accept(nanos / 1e9);
     if (!sent) {
-      saves.accept(nanos / NANOS_PER_SECOND);
+      saves.accept(nanos / 1e9);
     }
   }
 
   @Override
   public void fileSynced(long nanos) {
-    fileSyncs.accept(nanos / NANOS_PER_SECOND);
+    fileSyncs.accept(nanos / 1e9);
   }
 
   private AtomicLong running(Way direction, long peer) {

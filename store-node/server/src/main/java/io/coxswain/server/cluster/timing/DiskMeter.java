@@ -10,8 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Measures the WAL disk: the duration of each fsync, and the age of the oldest entry that waits
 /// for one. Thread-safe.
 public final class DiskMeter {
-  private static final double NANOS_PER_MILLI = 1e6;
-
   /// With fewer samples, the p99 is little more than the slowest fsync.
   private static final int SYNCS_FOR_P99 = 200;
 
@@ -120,9 +118,9 @@ public final class DiskMeter {
         .setP99Millis(p99OrMedianMillis(figures()))
         .setRecentMillis(p99OrMedianMillis(lastMinute.figures()))
         .setSettledMedianMillis(medianMillis(sinceSettling.figures()))
-        .setFloorMillis(floorNanos(nowNanos) / NANOS_PER_MILLI)
+        .setFloorMillis(floorNanos(nowNanos) / 1e6)
         .setStalls(stalls.summary(nowNanos))
-        .setUnsyncedMillis(oldestUnsyncedNanos() / NANOS_PER_MILLI)
+        .setUnsyncedMillis(oldestUnsyncedNanos() / 1e6)
         .build();
   }
 
@@ -135,13 +133,11 @@ public final class DiskMeter {
   }
 
   private static double p99OrMedianMillis(Figures syncs) {
-    return syncs.samples() >= SYNCS_FOR_P99
-        ? syncs.p99Nanos() / NANOS_PER_MILLI
-        : medianMillis(syncs);
+    return syncs.samples() >= SYNCS_FOR_P99 ? syncs.p99Nanos() / 1e6 : medianMillis(syncs);
   }
 
   private static double medianMillis(Figures syncs) {
-    return syncs.samples() < SYNCS_MIN ? 0 : syncs.p50Nanos() / NANOS_PER_MILLI;
+    return syncs.samples() < SYNCS_MIN ? 0 : syncs.p50Nanos() / 1e6;
   }
 
   private record Handed(long sequence, long atNanos) {}

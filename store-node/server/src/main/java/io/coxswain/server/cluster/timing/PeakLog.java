@@ -20,7 +20,6 @@ public final class PeakLog {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long MINUTE_NANOS = 60 * SECOND_NANOS;
   private static final long RECENT_NANOS = 300 * SECOND_NANOS;
-  private static final double NANOS_PER_MILLI = 1e6;
 
   private final long thresholdNanos;
   private final long windowNanos;
@@ -83,16 +82,16 @@ public final class PeakLog {
     Peak recurring = recurringPeak(all, sizes[count - 1], nowNanos);
     return Peaks.newBuilder()
         .setCount(count)
-        .setLongestMillis(sizes[count - 1] / NANOS_PER_MILLI)
-        .setSecondLongestMillis(count > 1 ? sizes[count - 2] / NANOS_PER_MILLI : 0)
-        .setRecurringMillis(recurring.nanos / NANOS_PER_MILLI)
+        .setLongestMillis(sizes[count - 1] / 1e6)
+        .setSecondLongestMillis(count > 1 ? sizes[count - 2] / 1e6 : 0)
+        .setRecurringMillis(recurring.nanos / 1e6)
         .setRecurringAgeMillis(ageMillis(recurring, nowNanos))
-        .setLastMinuteMillis(lastMinute / NANOS_PER_MILLI)
-        .setRecentMillis(recent / NANOS_PER_MILLI)
+        .setLastMinuteMillis(lastMinute / 1e6)
+        .setRecentMillis(recent / 1e6)
         .setNewestAgeMillis(ageMillis(all.getFirst(), nowNanos))
         .setExceedances(exceedances)
-        .setThresholdMillis(threshold / NANOS_PER_MILLI)
-        .setMeanExcessMillis((mean - threshold) / NANOS_PER_MILLI)
+        .setThresholdMillis(threshold / 1e6)
+        .setMeanExcessMillis((mean - threshold) / 1e6)
         .build();
   }
 

@@ -1,5 +1,7 @@
 package io.coxswain.server.cluster.timing;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.coxswain.raft.Timing;
 import java.util.Optional;
 
@@ -9,8 +11,6 @@ import java.util.Optional;
 public final class TimingFloor {
   /// The minimum election timeout, in round trips. The planner applies etcd's stricter rule of ten.
   private static final long ROUND_TRIPS_MIN = 5;
-
-  private static final long NANOS_PER_MILLI = 1_000_000;
 
   /// etcd's bound on election timeouts.
   public static final long ELECTION_NANOS_MAX = 50_000_000_000L;
@@ -54,6 +54,6 @@ public final class TimingFloor {
   }
 
   private static long millis(long nanos) {
-    return Math.ceilDiv(nanos, NANOS_PER_MILLI);
+    return Math.ceilDiv(nanos, MILLISECONDS.toNanos(1));
   }
 }

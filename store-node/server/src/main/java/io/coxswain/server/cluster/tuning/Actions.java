@@ -1,5 +1,7 @@
 package io.coxswain.server.cluster.tuning;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Payload;
@@ -16,7 +18,6 @@ import org.slf4j.LoggerFactory;
 /// later round. Confined to the [Tuner]'s lane.
 final class Actions {
   private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
-  private static final long NANOS_PER_MILLI = 1_000_000;
 
   /// One round trip for the vote, plus a margin for two fsyncs and a new connection.
   private static final int ROUND_TRIPS_PER_CAMPAIGN = 3;
@@ -48,7 +49,7 @@ final class Actions {
   }
 
   void setQuorumWait(long millis) {
-    if (millis != quorumWaitMillis && submit(new Input.AwaitQuorum(millis * NANOS_PER_MILLI))) {
+    if (millis != quorumWaitMillis && submit(new Input.AwaitQuorum(MILLISECONDS.toNanos(millis)))) {
       quorumWaitMillis = millis;
     }
   }
@@ -72,9 +73,9 @@ final class Actions {
     Timing next =
         new Timing(
             status.timing().current().epoch() + 1,
-            to.heartbeatMillis() * NANOS_PER_MILLI,
-            to.electionMillis() * NANOS_PER_MILLI,
-            to.jitterMillis() * NANOS_PER_MILLI);
+            MILLISECONDS.toNanos(to.heartbeatMillis()),
+            MILLISECONDS.toNanos(to.electionMillis()),
+            MILLISECONDS.toNanos(to.jitterMillis()));
     consensus.offerUrgent(
         new ConsensusEvent.ProposeAsLeader(
             status.term(), List.of(new Payload.Retiming(next, Bytes.EMPTY))));

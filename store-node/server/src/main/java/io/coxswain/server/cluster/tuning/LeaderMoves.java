@@ -1,5 +1,8 @@
 package io.coxswain.server.cluster.tuning;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.diagnosis.ClusterTelemetry;
@@ -24,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /// transfers.
 final class LeaderMoves {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderMoves.class);
-  private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Mailbox<ConsensusEvent> consensus;
   private final Supplier<Health> health;
@@ -68,7 +70,7 @@ final class LeaderMoves {
                 .or(() -> chooseVoterInBetterSite(cluster, assessment, caughtUp));
     successor.ifPresent(id -> {
       attemptTerm = status.term();
-      allowedFromNanos = nowNanos + Fitness.TRANSFER_INTERVAL_MILLIS_MIN * NANOS_PER_MILLI;
+      allowedFromNanos = nowNanos + MILLISECONDS.toNanos(Fitness.TRANSFER_INTERVAL_MILLIS_MIN);
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
     });
   }
@@ -103,7 +105,7 @@ final class LeaderMoves {
             cluster,
             ineligible,
             candidates,
-            status.timing().current().electionNanos() / NANOS_PER_MILLI);
+            NANOSECONDS.toMillis(status.timing().current().electionNanos()));
     successor.ifPresent(id ->
         LOG.atWarn()
             .addKeyValue("member", MemberId.format(id))

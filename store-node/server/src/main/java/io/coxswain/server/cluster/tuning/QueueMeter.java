@@ -13,8 +13,6 @@ import java.time.Duration;
 /// A write waits first to be proposed, and then to be applied. Rate-limited writes do not count,
 /// because they wait even when the member has spare capacity.
 public final class QueueMeter {
-  private static final double NANOS_PER_MILLI = 1e6;
-
   private final WriteScheduler scheduler;
   private final PendingRequests<?> proposed;
   private final PeakLog backlog = new PeakLog(PeakLog.NOISE, Duration.ofMinutes(5));
@@ -47,9 +45,9 @@ public final class QueueMeter {
       backlog.record(nowNanos, Math.max(Math.max(queuedNanos, applyNanos), many ? writeNanos : 0));
     }
     return QueueTelemetry.newBuilder()
-        .setConsensusMillis(queuedNanos / NANOS_PER_MILLI)
-        .setApplyMillis(applyNanos / NANOS_PER_MILLI)
-        .setWriteMillis(writeNanos / NANOS_PER_MILLI)
+        .setConsensusMillis(queuedNanos / 1e6)
+        .setApplyMillis(applyNanos / 1e6)
+        .setWriteMillis(writeNanos / 1e6)
         .setWrites(writes)
         .setBacklog(backlog.summary(nowNanos))
         .build();

@@ -1,5 +1,8 @@
 package io.coxswain.server.cluster.tuning;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.telemetry.Assessment;
@@ -39,10 +42,9 @@ import java.util.stream.Stream;
 /// no leader, each voter makes its own assessment.
 public final class Tuner implements Lane<Tuner.Event> {
   private static final long ROUND_NANOS = 2_000_000_000L;
-  private static final long NANOS_PER_MILLI = 1_000_000;
 
   /// The interval of the check for a stalled disk, which starts a round early.
-  private static final long STALL_NANOS = Fitness.STALL_MILLIS * NANOS_PER_MILLI;
+  private static final long STALL_NANOS = MILLISECONDS.toNanos(Fitness.STALL_MILLIS);
 
   private final Mailbox<Event> own;
   private final Context member;
@@ -235,8 +237,8 @@ public final class Tuner implements Lane<Tuner.Event> {
             .mapToDouble(LinkTelemetry::getRoundTripMillis)
             .max()
             .orElse(0);
-    return Math.max(timing.heartbeatNanos(), proposed * NANOS_PER_MILLI)
-        + Math.round(farthest * NANOS_PER_MILLI);
+    return Math.max(timing.heartbeatNanos(), MILLISECONDS.toNanos(proposed))
+        + Math.round(farthest * 1e6);
   }
 
   private void assess(RaftStatus status, long elapsedNanos, long nowNanos) {
@@ -257,7 +259,7 @@ public final class Tuner implements Lane<Tuner.Event> {
                 status.term(),
                 changing,
                 member.hasLeases().getAsBoolean(),
-                elapsedNanos / NANOS_PER_MILLI,
+                NANOSECONDS.toMillis(elapsedNanos),
                 clock.wallMillis())
             .assess(assessment);
     publish(result.assessment(), assessment.getPolicy());

@@ -25,7 +25,6 @@ public final class TuningHistory {
   static final Duration WINDOW = Duration.ofHours(1);
   static final Duration INTERVAL = Duration.ofSeconds(10);
   static final int EPOCHS_MAX = 360;
-  private static final float NANOS_PER_MILLI = 1e6f;
 
   private final Meters meters;
   private final Clock clock;
@@ -65,13 +64,12 @@ public final class TuningHistory {
     sample.setDurationMillis(sample.getDurationMillis() + millis(now - recordedNanos));
     recordedNanos = now;
 
-    float pause = (float) meters.pauses().takeLongestNanos() / NANOS_PER_MILLI;
+    float pause = (float) meters.pauses().takeLongestNanos() / 1e6f;
     sample.setPauseMillis(Math.max(sample.getPauseMillis(), pause));
     long fsyncNanos =
         Math.max(meters.disk().takeLongestSyncNanos(), meters.disk().oldestUnsyncedNanos());
     if (fsyncNanos > 0) {
-      sample.setFsyncMillis(
-          Math.max(sample.getFsyncMillis(), (float) fsyncNanos / NANOS_PER_MILLI));
+      sample.setFsyncMillis(Math.max(sample.getFsyncMillis(), (float) fsyncNanos / 1e6f));
     }
     addRoundTrips(sample, own.getLinksList());
 

@@ -18,15 +18,13 @@ import java.util.stream.Collectors;
 
 /// Telemetry and findings as metrics.
 public final class TuningMetrics {
-  private static final double MILLIS_PER_SECOND = 1e3;
-
   private TuningMetrics() {}
 
   /// Registers the metrics, which are computed on each scrape.
   public static void bind(Metrics metrics, long memberId, Tuner tuner, CampaignLog campaigns) {
     metrics.registerCallback(
         Metric.TIMING_TARGET,
-        () -> tuner.assessment().getTarget().getElectionMillis() / MILLIS_PER_SECOND);
+        () -> tuner.assessment().getTarget().getElectionMillis() / 1e3);
     metrics.registerCallback(
         Metric.UNFIT, () -> tuner.assessment().getUnfitIdsList().contains(memberId) ? 1 : 0);
     for (Cause cause : Cause.values()) {
@@ -73,15 +71,15 @@ public final class TuningMetrics {
         Metric.PRESSURE, () -> own.get().getHost().getMemoryPressure(), "memory");
     metrics.registerCallback(
         Metric.QUEUE_AGE,
-        () -> own.get().getQueues().getConsensusMillis() / MILLIS_PER_SECOND,
+        () -> own.get().getQueues().getConsensusMillis() / 1e3,
         "consensus");
     metrics.registerCallback(
         Metric.QUEUE_AGE,
-        () -> own.get().getQueues().getApplyMillis() / MILLIS_PER_SECOND,
+        () -> own.get().getQueues().getApplyMillis() / 1e3,
         "apply");
     metrics.registerCallback(
         Metric.QUEUE_AGE,
-        () -> own.get().getQueues().getWriteMillis() / MILLIS_PER_SECOND,
+        () -> own.get().getQueues().getWriteMillis() / 1e3,
         "write");
 
     metrics.registerMultiCallback(
@@ -92,7 +90,7 @@ public final class TuningMetrics {
                 .collect(
                     Collectors.toMap(
                         link -> List.of(MemberId.format(link.getMemberId())),
-                        link -> link.getRoundTripMillis() / MILLIS_PER_SECOND)));
+                        link -> link.getRoundTripMillis() / 1e3)));
     metrics.registerMultiCallback(
         Metric.TCP_ROUND_TRIP,
         () ->
@@ -100,6 +98,6 @@ public final class TuningMetrics {
                 .collect(
                     Collectors.toMap(
                         link -> List.of(MemberId.format(link.getMemberId())),
-                        link -> link.getTcpRoundTripMillis() / MILLIS_PER_SECOND)));
+                        link -> link.getTcpRoundTripMillis() / 1e3)));
   }
 }

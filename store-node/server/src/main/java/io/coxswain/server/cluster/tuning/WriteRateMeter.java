@@ -10,7 +10,6 @@ import java.util.function.LongSupplier;
 /// after it has left.
 public final class WriteRateMeter {
   private static final long WINDOW_NANOS = 60_000_000_000L;
-  private static final double NANOS_PER_SECOND = 1e9;
 
   private final LongSupplier writes;
   private final Deque<Sample> samples = new ArrayDeque<>();
@@ -29,7 +28,6 @@ public final class WriteRateMeter {
     while (nowNanos - samples.getFirst().nanos() > WINDOW_NANOS) {
       samples.removeFirst();
     }
-    return (double) (now.writes() - samples.getFirst().writes())
-        / (WINDOW_NANOS / NANOS_PER_SECOND);
+    return (double) (now.writes() - samples.getFirst().writes()) / (WINDOW_NANOS / 1e9);
   }
 }

@@ -11,10 +11,6 @@ import java.util.function.DoubleConsumer;
 /// Records the durations of requests, hashing and compaction. Thread-safe, except for
 /// [#setCompactionPending(boolean)], which only the applier may call.
 public final class WorkMetrics implements WorkObserver {
-  private static final double NANOS_PER_SECOND = 1e9;
-  private static final double NANOS_PER_MILLI = 1e6;
-  private static final double MILLIS_PER_SECOND = 1e3;
-
   /// The API version, which is a label of etcd's metric.
   private static final String VERSION = "v3";
 
@@ -44,8 +40,7 @@ public final class WorkMetrics implements WorkObserver {
     Outcomes outcomes = requests.computeIfAbsent(kind, this::outcomes);
     long start = clock.nanoTime();
     return success ->
-        (success ? outcomes.success : outcomes.failure)
-            .accept(nanosSince(start) / NANOS_PER_SECOND);
+        (success ? outcomes.success : outcomes.failure).accept(nanosSince(start) / 1e9);
   }
 
   private Outcomes outcomes(RequestKind kind) {
@@ -57,13 +52,13 @@ public final class WorkMetrics implements WorkObserver {
   @Override
   public Timer timeHash() {
     long start = clock.nanoTime();
-    return _ -> hashes.accept(nanosSince(start) / NANOS_PER_SECOND);
+    return _ -> hashes.accept(nanosSince(start) / 1e9);
   }
 
   @Override
   public Timer timeCompactionStep() {
     long start = clock.nanoTime();
-    return _ -> sweeps.accept(nanosSince(start) / NANOS_PER_MILLI);
+    return _ -> sweeps.accept(nanosSince(start) / 1e6);
   }
 
   @Override
@@ -71,8 +66,8 @@ public final class WorkMetrics implements WorkObserver {
     if (pending && !compacting) {
       startedAtNanos = clock.nanoTime();
     } else if (!pending && compacting) {
-      compactions.accept(nanosSince(startedAtNanos) / NANOS_PER_MILLI);
-      lastUnixSeconds = Math.floor(clock.wallMillis() / MILLIS_PER_SECOND);
+      compactions.accept(nanosSince(startedAtNanos) / 1e6);
+      lastUnixSeconds = Math.floor(clock.wallMillis() / 1e3);
     }
     compacting = pending;
   }

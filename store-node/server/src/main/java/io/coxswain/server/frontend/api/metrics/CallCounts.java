@@ -29,8 +29,6 @@ import java.util.stream.Collectors;
 /// method's counters are exported from the start, at zero. With `--metrics=extensive` it also times
 /// calls.
 public final class CallCounts implements ServerInterceptor {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final Map<String, MethodCounts> byMethod;
 
   /// @param services the services to count; calls to other services are ignored
@@ -143,7 +141,7 @@ public final class CallCounts implements ServerInterceptor {
     private static Supplier<Runnable> timers(Clock clock, DoubleConsumer seconds) {
       return () -> {
         long start = clock.nanoTime();
-        return () -> seconds.accept((clock.nanoTime() - start) / NANOS_PER_SECOND);
+        return () -> seconds.accept((clock.nanoTime() - start) / 1e9);
       };
     }
 

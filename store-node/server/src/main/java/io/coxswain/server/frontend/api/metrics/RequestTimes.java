@@ -12,8 +12,6 @@ import java.util.function.Supplier;
 /// Times client requests from their acceptance until the write is applied or the read is done.
 /// Thread-safe.
 public final class RequestTimes {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   /// etcd's label values for a range and for a read-only transaction.
   public static final String RANGE = "Range";
 
@@ -66,6 +64,6 @@ public final class RequestTimes {
     known
         .computeIfAbsent(
             type, name -> metrics.histogram(Metric.REQUEST_TIME, name, String.valueOf(success)))
-        .accept((clock.nanoTime() - begun) / NANOS_PER_SECOND);
+        .accept((clock.nanoTime() - begun) / 1e9);
   }
 }

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Decorates an [ApiBackend] to record the duration of range reads and of watch sends.
 public final class TimedBackend {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final Clock clock;
 
   private TimedBackend(Clock clock) {
@@ -50,7 +48,7 @@ public final class TimedBackend {
   }
 
   private double secondsSince(long nanos) {
-    return (clock.nanoTime() - nanos) / NANOS_PER_SECOND;
+    return (clock.nanoTime() - nanos) / 1e9;
   }
 
   private final class Ranges implements KvReads {
