@@ -1,6 +1,10 @@
 package io.coxswain.server.node;
 
-import static io.coxswain.server.base.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.LimitMetric.*;
+import static io.coxswain.server.base.metrics.PeerMetric.*;
+import static io.coxswain.server.base.metrics.ServerMetric.*;
+import static io.coxswain.server.base.metrics.StorageMetric.*;
+import static io.coxswain.server.base.metrics.TimingMetric.*;
 import static java.util.stream.Collectors.toMap;
 
 import io.coxswain.raft.MemberId;
@@ -11,7 +15,7 @@ import io.coxswain.server.base.config.FeatureGate;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.config.Version;
 import io.coxswain.server.base.metrics.HealthMetric;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricFamily;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.cluster.consensus.ConsensusLoop;
@@ -78,7 +82,7 @@ final class MemberMetrics {
         nanosObserver(BACKEND_COMMIT), nanosObserver(BACKEND_COPY), openViews);
   }
 
-  private LongConsumer nanosObserver(Metric histogram) {
+  private LongConsumer nanosObserver(MetricFamily histogram) {
     DoubleConsumer seconds = metrics.histogram(histogram);
     return nanos -> seconds.accept(nanos / 1e9);
   }
@@ -268,7 +272,7 @@ final class MemberMetrics {
     bindSeconds(OLDEST_UNSYNCED, () -> meters.disk().oldestUnsyncedNanos());
   }
 
-  private void bindSeconds(Metric metric, LongSupplier nanos) {
+  private void bindSeconds(MetricFamily metric, LongSupplier nanos) {
     metrics.registerCallback(metric, () -> nanos.getAsLong() / 1e9);
   }
 

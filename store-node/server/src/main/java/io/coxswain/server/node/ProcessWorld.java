@@ -4,8 +4,8 @@ import io.coxswain.server.base.config.TlsSettings;
 import io.coxswain.server.base.disk.ReservedDisk;
 import io.coxswain.server.base.disk.TimedLogDisk;
 import io.coxswain.server.base.lane.ThreadLanes;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.Resources;
 import io.coxswain.server.base.platform.SystemClock;
@@ -154,7 +154,7 @@ record ProcessWorld(
                 new TlsContexts(side, settings, new SystemFiles(), environment.clock(), plaintext));
     tls.ifPresent(contexts ->
         metrics.registerCallback(
-            Metric.CERTIFICATE_EXPIRES,
+            ServerMetric.CERTIFICATE_EXPIRES,
             () -> contexts.expires().getEpochSecond(),
             side.toString()));
     return tls;

@@ -8,7 +8,7 @@ import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.lane.Lanes;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.base.lane.ThreadLanes;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.HostAddresses;
 import io.coxswain.server.base.platform.Jvm;
@@ -358,7 +358,9 @@ public final class StoreNode {
   /// Creates the JIT warm-up, which matches this member's configuration and yields to its load.
   WarmUp warmUp(NodeConfig config) {
     LongSupplier requests =
-        () -> core.state().appliedMetadata().index() + world.metrics().total(Metric.GRPC_RECEIVED);
+        () ->
+            core.state().appliedMetadata().index()
+                + world.metrics().total(ServerMetric.GRPC_RECEIVED);
     return WarmUp.of(
         config,
         new SystemLoad(new SystemFiles(), requests, Jvm::cpuNanos, memory()),

@@ -1,11 +1,13 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.base.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.PeerMetric.*;
+import static io.coxswain.server.base.metrics.ServerMetric.*;
+import static io.coxswain.server.base.metrics.StorageMetric.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricFamily;
 import io.coxswain.server.base.metrics.MetricText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,8 +56,8 @@ class ClusterCountersIT {
             leader,
             "to be connected to the others",
             text -> text.count(PEER_ROUND_TRIP) > 0 && text.value(ACTIVE_PEERS) == 2);
-    for (Metric moved : new Metric[] {PEER_SENT_BYTES, PEER_RECEIVED_BYTES}) {
-      assertThat(now.value(moved)).as(moved.familyName()).isPositive();
+    for (MetricFamily moved : new MetricFamily[] {PEER_SENT_BYTES, PEER_RECEIVED_BYTES}) {
+      assertThat(now.value(moved)).as(moved.spec().name()).isPositive();
     }
     assertThat(now.value(KNOWN_PEERS)).isEqualTo(3);
   }
@@ -90,7 +92,7 @@ class ClusterCountersIT {
     await(away, "to be done", text -> text.value(SNAPSHOTS_RECEIVED_RUNNING) == 0);
   }
 
-  private static double sentBy(ProcessCluster cluster, Metric histogram)
+  private static double sentBy(ProcessCluster cluster, MetricFamily histogram)
       throws InterruptedException {
     double sum = 0;
     for (MemberProcess member : cluster.members()) {

@@ -1,6 +1,8 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.base.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.LimitMetric.*;
+import static io.coxswain.server.base.metrics.ServerMetric.*;
+import static io.coxswain.server.base.metrics.StorageMetric.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +30,7 @@ import io.coxswain.api.etcd.WatchProgressRequest;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricFamily;
 import io.coxswain.server.base.metrics.MetricText;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -81,8 +83,8 @@ class CountersMoveIT {
   }
 
   /// By how much it has grown.
-  private double moved(MetricText now, Metric metric, String... labels) {
-    return metric.type().upperBounds().length > 0
+  private double moved(MetricText now, MetricFamily metric, String... labels) {
+    return metric.spec().type().upperBounds().length > 0
         ? now.count(metric, labels) - before.count(metric, labels)
         : now.value(metric, labels) - before.value(metric, labels);
   }
@@ -139,12 +141,12 @@ class CountersMoveIT {
     assertThat(moved(now, PUT_BYTES)).isEqualTo("keyvalue".length() + "ab".length());
     assertThat(moved(now, DB_SIZE)).isPositive();
     assertThat(moved(now, DB_SIZE_IN_USE)).isEqualTo(moved(now, DB_SIZE));
-    for (Metric moved : new Metric[] {PROPOSALS_COMMITTED, PROPOSALS_APPLIED}) {
-      assertThat(moved(now, moved)).as(moved.familyName()).isGreaterThanOrEqualTo(3);
+    for (MetricFamily moved : new MetricFamily[] {PROPOSALS_COMMITTED, PROPOSALS_APPLIED}) {
+      assertThat(moved(now, moved)).as(moved.spec().name()).isGreaterThanOrEqualTo(3);
     }
-    for (Metric moved :
-        new Metric[] {WAL_FSYNC, WAL_WRITE, WAL_BYTES, BACKEND_COMMIT, SLOW_APPLY}) {
-      assertThat(moved(now, moved)).as(moved.familyName()).isPositive();
+    for (MetricFamily moved :
+        new MetricFamily[] {WAL_FSYNC, WAL_WRITE, WAL_BYTES, BACKEND_COMMIT, SLOW_APPLY}) {
+      assertThat(moved(now, moved)).as(moved.spec().name()).isPositive();
     }
     for (String kind : new String[] {"Put", "Txn", "DeleteRange"}) {
       assertThat(moved(now, REQUEST_TIME, "type=" + kind, "success=true")).as(kind).isEqualTo(1);
@@ -203,7 +205,7 @@ class CountersMoveIT {
     assertThat(moved(now, LEASES_RENEWED)).isEqualTo(1);
     assertThat(moved(now, LEASES_EXPIRED)).isEqualTo(1);
     assertThat(moved(now, LEASE_TTL)).isEqualTo(1);
-    assertThat(now.sum(LEASE_TTL.familyName() + "_sum")).isEqualTo(10);
+    assertThat(now.sum(LEASE_TTL.spec().name() + "_sum")).isEqualTo(10);
   }
 
   @Test

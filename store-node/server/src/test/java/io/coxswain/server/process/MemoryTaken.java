@@ -1,7 +1,7 @@
 package io.coxswain.server.process;
 
 import io.coxswain.harness.MemberProcess;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.LimitMetric;
 import io.coxswain.server.base.metrics.MetricText;
 import io.coxswain.server.limits.memory.Share;
 import java.io.IOException;
@@ -13,7 +13,8 @@ final class MemoryTaken {
 
   static double of(MemberProcess member, Share share) throws InterruptedException {
     try {
-      return MetricText.of(member.clientUrl()).value(Metric.MEMORY_TAKEN, "share=" + share.label());
+      return MetricText.of(member.clientUrl())
+          .value(LimitMetric.MEMORY_TAKEN, "share=" + share.label());
     } catch (IOException unreachable) {
       throw new UncheckedIOException(unreachable);
     }

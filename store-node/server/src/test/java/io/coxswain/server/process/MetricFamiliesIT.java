@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Every family of etcd is ours too, with its type, labels and buckets, or is listed with the reason why it has no meaning here.
 class MetricFamiliesIT {
   private static final Map<String, String> OURS =
-      MetricFamily.all().stream().collect(toMap(MetricFamily::familyName, MetricText::line));
+      MetricFamily.all().stream().collect(toMap(metric -> metric.spec().name(), MetricText::line));
 
   @Test
   void everyFamilyOfEtcdIsOursOrHasAReasonNotToBe() {
@@ -63,8 +63,8 @@ class MetricFamiliesIT {
     Set<String> withoutLabels =
         Set.copyOf(
             MetricFamily.all().stream()
-                .filter(metric -> metric.labels().isEmpty())
-                .map(MetricFamily::familyName)
+                .filter(metric -> metric.spec().labels().isEmpty())
+                .map(metric -> metric.spec().name())
                 .toList());
     assertThat(shown).containsKeys(withoutLabels.toArray(String[]::new));
   }

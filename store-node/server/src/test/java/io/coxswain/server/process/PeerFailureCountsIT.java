@@ -1,6 +1,6 @@
 package io.coxswain.server.process;
 
-import static io.coxswain.server.base.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.PeerMetric.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;

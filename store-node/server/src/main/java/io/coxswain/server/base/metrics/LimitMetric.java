@@ -1,12 +1,42 @@
 package io.coxswain.server.base.metrics;
 
-import static io.coxswain.server.base.metrics.MetricType.COUNTER;
-import static io.coxswain.server.base.metrics.MetricType.GAUGE;
+import static io.coxswain.server.base.metrics.MetricType.*;
 
-import java.util.List;
-
-/// The metric families of tenant limits, fair sharing and redirected clients.
+/// The metric families of memory and tenant limits, fair sharing and redirected clients.
 public enum LimitMetric implements MetricFamily {
+  MEMORY_TAKEN(
+      GAUGE,
+      "coxswain_memory_share_bytes",
+      "Bytes in use in one share of this member's memory budget.",
+      "share"),
+  MEMORY_PEAK(
+      GAUGE,
+      "coxswain_memory_share_peak_bytes",
+      "Peak bytes in use in a memory share since the member started.",
+      "share"),
+  MEMORY_BOUND(
+      GAUGE,
+      "coxswain_memory_share_limit_bytes",
+      "Size of a memory share in bytes, derived from the member's memory limit.",
+      "share"),
+  MEMORY_PART(
+      GAUGE,
+      "coxswain_memory_part_bytes",
+      "Bytes in use in one part of this member's memory: the heap, off-heap buffers,"
+          + " or RocksDB's caches and memtables.",
+      "part"),
+  MEMORY_PART_MAX(
+      GAUGE,
+      "coxswain_memory_part_limit_bytes",
+      "Limit of a memory part in bytes. The reserve is unallocated headroom;"
+          + " `process_resident_memory_bytes` must stay below the total.",
+      "part"),
+  CLIENT_CONNECTIONS(GAUGE, "coxswain_client_connections", "Open client connections."),
+  CLIENT_CONNECTIONS_MAX(
+      GAUGE,
+      "coxswain_client_connections_limit",
+      "Maximum number of client connections, derived from the file descriptor limit"
+          + " and the memory that keys leave free."),
   CLIENT_POOL_BYTES(
       GAUGE,
       "coxswain_client_pool_bytes",
@@ -36,7 +66,7 @@ public enum LimitMetric implements MetricFamily {
       "coxswain_write_queue_length",
       "Writes that wait for their turn to be proposed by this member."),
   WRITE_QUEUE_WAIT(
-      MetricType.DISK_SECONDS,
+      DISK_SECONDS,
       "coxswain_write_queue_wait_seconds",
       "How long writes waited for their turn. Writes that did not wait are not counted."),
   PACING_DUTY_CYCLE(
@@ -76,35 +106,14 @@ public enum LimitMetric implements MetricFamily {
       "tenant",
       "mode");
 
-  private final MetricType type;
-  private final String familyName;
-  private final String help;
-  private final String labels;
+  private final Spec spec;
 
-  LimitMetric(MetricType type, String familyName, String help, String... labels) {
-    this.type = type;
-    this.familyName = familyName;
-    this.help = help;
-    this.labels = String.join(",", labels);
+  LimitMetric(MetricType type, String name, String help, String... labels) {
+    this.spec = new Spec(type, name, help, labels);
   }
 
   @Override
-  public MetricType type() {
-    return type;
-  }
-
-  @Override
-  public String familyName() {
-    return familyName;
-  }
-
-  @Override
-  public String help() {
-    return help;
-  }
-
-  @Override
-  public List<String> labels() {
-    return labels.isEmpty() ? List.of() : List.of(labels.split(",", -1));
+  public Spec spec() {
+    return spec;
   }
 }

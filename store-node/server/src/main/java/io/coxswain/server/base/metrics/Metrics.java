@@ -58,7 +58,7 @@ public final class Metrics implements AutoCloseable {
   /// Returns the counter for these label values, which the caller increments.
   public synchronized Count counter(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
-    return switch (metric.type()) {
+    return switch (metric.spec().type()) {
       case COUNTER -> {
         var point =
             counters.computeIfAbsent(metric, this::registerCounter).labelValues(labelValues);
@@ -92,7 +92,7 @@ public final class Metrics implements AutoCloseable {
   /// keyed by their label values.
   public synchronized void registerMultiCallback(
       MetricFamily metric, Supplier<Map<List<String>, Double>> supplier) {
-    if (metric.type() == MetricType.COUNTER_WITHOUT_SUFFIX) {
+    if (metric.spec().type() == MetricType.COUNTER_WITHOUT_SUFFIX) {
       unsuffixed.registerCallback(metric, supplier);
       return;
     }
@@ -107,7 +107,7 @@ public final class Metrics implements AutoCloseable {
   /// Returns a histogram's observer, which takes values in the unit at the end of the metric name.
   public synchronized DoubleConsumer histogram(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
-    if (!metric.type().isHistogram()) {
+    if (!metric.spec().type().isHistogram()) {
       throw wrongType(metric, "observed");
     }
     var point =
@@ -141,8 +141,8 @@ public final class Metrics implements AutoCloseable {
 
   private Counter registerCounter(MetricFamily metric) {
     return Counter.builder()
-        .name(metric.familyName())
-        .help(metric.help())
+        .name(metric.spec().name())
+        .help(metric.spec().help())
         .labelNames(labelNames(metric))
         .withoutExemplars()
         .register(registry);
@@ -150,29 +150,29 @@ public final class Metrics implements AutoCloseable {
 
   private Histogram registerHistogram(MetricFamily metric) {
     return Histogram.builder()
-        .name(metric.familyName())
-        .help(metric.help())
+        .name(metric.spec().name())
+        .help(metric.spec().help())
         .labelNames(labelNames(metric))
         .classicOnly()
-        .classicUpperBounds(metric.type().upperBounds())
+        .classicUpperBounds(metric.spec().type().upperBounds())
         .withoutExemplars()
         .register(registry);
   }
 
   private List<Sample> registerComputed(MetricFamily metric) {
     List<Sample> samples = new CopyOnWriteArrayList<>();
-    switch (metric.type()) {
+    switch (metric.spec().type()) {
       case COUNTER ->
           CounterWithCallback.builder()
-              .name(metric.familyName())
-              .help(metric.help())
+              .name(metric.spec().name())
+              .help(metric.spec().help())
               .labelNames(labelNames(metric))
               .callback(callback -> samples.forEach(sample -> sample.collect(callback::call)))
               .register(registry);
       case GAUGE ->
           GaugeWithCallback.builder()
-              .name(metric.familyName())
-              .help(metric.help())
+              .name(metric.spec().name())
+              .help(metric.spec().help())
               .labelNames(labelNames(metric))
               .callback(callback -> samples.forEach(sample -> sample.collect(callback::call)))
               .register(registry);
@@ -182,19 +182,19 @@ public final class Metrics implements AutoCloseable {
   }
 
   private static String[] labelNames(MetricFamily metric) {
-    return metric.labels().toArray(String[]::new);
+    return metric.spec().labels().toArray(String[]::new);
   }
 
   private static void checkLabels(MetricFamily metric, String[] labelValues) {
-    if (labelValues.length != metric.labels().size()) {
+    if (labelValues.length != metric.spec().labels().size()) {
       throw new IllegalArgumentException(
           "%s has the labels %s, but %d values were given"
-              .formatted(metric.familyName(), metric.labels(), labelValues.length));
+              .formatted(metric.spec().name(), metric.spec().labels(), labelValues.length));
     }
   }
 
   private static IllegalArgumentException wrongType(MetricFamily metric, String how) {
     return new IllegalArgumentException(
-        "%s is a %s and cannot be %s".formatted(metric.familyName(), metric.type(), how));
+        "%s is a %s and cannot be %s".formatted(metric.spec().name(), metric.spec().type(), how));
   }
 }

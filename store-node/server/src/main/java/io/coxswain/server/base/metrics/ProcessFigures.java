@@ -1,5 +1,7 @@
 package io.coxswain.server.base.metrics;
 
+import static io.coxswain.server.base.metrics.ServerMetric.*;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -19,30 +21,28 @@ final class ProcessFigures {
 
   void bindTo(Metrics metrics) {
     var runtime = ManagementFactory.getRuntimeMXBean();
-    metrics.registerCallback(
-        Metric.PROCESS_START, () -> runtime.getStartTime() / 1e3);
+    metrics.registerCallback(PROCESS_START, () -> runtime.getStartTime() / 1e3);
     if (ManagementFactory.getOperatingSystemMXBean()
         instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
-      metrics.registerCallback(
-          Metric.PROCESS_CPU, () -> Math.max(0, unix.getProcessCpuTime()) / 1e9);
-      metrics.registerCallback(Metric.PROCESS_FDS, unix::getOpenFileDescriptorCount);
-      metrics.registerCallback(Metric.PROCESS_FDS_MAX, unix::getMaxFileDescriptorCount);
-      metrics.registerCallback(Metric.FDS_USED, unix::getOpenFileDescriptorCount);
-      metrics.registerCallback(Metric.FDS_LIMIT, unix::getMaxFileDescriptorCount);
+      metrics.registerCallback(PROCESS_CPU, () -> Math.max(0, unix.getProcessCpuTime()) / 1e9);
+      metrics.registerCallback(PROCESS_FDS, unix::getOpenFileDescriptorCount);
+      metrics.registerCallback(PROCESS_FDS_MAX, unix::getMaxFileDescriptorCount);
+      metrics.registerCallback(FDS_USED, unix::getOpenFileDescriptorCount);
+      metrics.registerCallback(FDS_LIMIT, unix::getMaxFileDescriptorCount);
     }
-    bindIfAvailable(metrics, Metric.PROCESS_VIRTUAL_MAX, ProcessFigures::addressSpaceMax);
-    bindIfAvailable(metrics, Metric.PROCESS_RECEIVED, () -> octets("InOctets"));
-    bindIfAvailable(metrics, Metric.PROCESS_SENT, () -> octets("OutOctets"));
-    bindKib(metrics, Metric.PROCESS_RESIDENT, "VmRSS:");
-    bindKib(metrics, Metric.PROCESS_VIRTUAL, "VmSize:");
+    bindIfAvailable(metrics, PROCESS_VIRTUAL_MAX, ProcessFigures::addressSpaceMax);
+    bindIfAvailable(metrics, PROCESS_RECEIVED, () -> octets("InOctets"));
+    bindIfAvailable(metrics, PROCESS_SENT, () -> octets("OutOctets"));
+    bindKib(metrics, PROCESS_RESIDENT, "VmRSS:");
+    bindKib(metrics, PROCESS_VIRTUAL, "VmSize:");
   }
 
-  private static void bindKib(Metrics metrics, Metric metric, String field) {
+  private static void bindKib(Metrics metrics, MetricFamily metric, String field) {
     bindIfAvailable(metrics, metric, () -> bytesOf(field));
   }
 
   private static void bindIfAvailable(
-      Metrics metrics, Metric metric, Supplier<OptionalDouble> source) {
+      Metrics metrics, MetricFamily metric, Supplier<OptionalDouble> source) {
     if (source.get().isPresent()) {
       metrics.registerCallback(metric, () -> source.get().orElse(Double.NaN));
     }

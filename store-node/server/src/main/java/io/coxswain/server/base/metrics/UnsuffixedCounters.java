@@ -49,8 +49,8 @@ final class UnsuffixedCounters {
                   .get()
                   .forEach((labels, value) -> appendSample(samples, metric, labels, value)));
       if (!samples.isEmpty()) {
-        text.append("# HELP %s %s\n".formatted(metric.familyName(), metric.help()))
-            .append("# TYPE %s counter\n".formatted(metric.familyName()))
+        text.append("# HELP %s %s\n".formatted(metric.spec().name(), metric.spec().help()))
+            .append("# TYPE %s counter\n".formatted(metric.spec().name()))
             .append(samples);
       }
     }
@@ -59,12 +59,12 @@ final class UnsuffixedCounters {
 
   private static void appendSample(
       StringBuilder into, MetricFamily metric, List<String> labelValues, double value) {
-    into.append(metric.familyName());
+    into.append(metric.spec().name());
     if (!labelValues.isEmpty()) {
       List<String> labels =
           IntStream.range(0, labelValues.size())
-              .mapToObj(
-                  i -> "%s=\"%s\"".formatted(metric.labels().get(i), escape(labelValues.get(i))))
+              .mapToObj(i ->
+                  "%s=\"%s\"".formatted(metric.spec().labels().get(i), escape(labelValues.get(i))))
               .toList();
       into.append('{').append(String.join(",", labels)).append('}');
     }

@@ -2,10 +2,10 @@
 ///
 /// Holds the registry and the list of metric names, and renders `/metrics`.
 ///
-/// Metric names are declared only in `Metric`, `HealthMetric` and `LimitMetric`. Gauges are
+/// Metric names are declared only in the enums of `MetricFamily`, one per topic. Gauges are
 /// computed at scrape time, not incremented. A metric family without a source is not exported.
 ///
-/// Start reading at `Metric`, then `Metrics`.
+/// Start reading at `MetricFamily`, then `Metrics`.
 @NullMarked
 package io.coxswain.server.base.metrics;
 

@@ -1,9 +1,9 @@
 package io.coxswain.server.cluster.peer;
 
 import io.coxswain.raft.MemberId;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.metrics.Metrics.Count;
+import io.coxswain.server.base.metrics.PeerMetric;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +37,7 @@ public final class PeerMetrics implements LinkObserver {
 
   @Override
   public void dropped(long peer, int messages) {
-    metrics.counter(Metric.PEER_SENT_FAILURES, MemberId.format(peer)).add(messages);
+    metrics.counter(PeerMetric.PEER_SENT_FAILURES, MemberId.format(peer)).add(messages);
   }
 
   @Override
@@ -52,7 +52,7 @@ public final class PeerMetrics implements LinkObserver {
 
   @Override
   public void unreadable(long peer) {
-    metrics.counter(Metric.PEER_RECEIVED_FAILURES, MemberId.format(peer)).increment();
+    metrics.counter(PeerMetric.PEER_RECEIVED_FAILURES, MemberId.format(peer)).increment();
   }
 
   @Override
@@ -77,8 +77,8 @@ public final class PeerMetrics implements LinkObserver {
   private Peer createMetrics(long peer) {
     String name = MemberId.format(peer);
     return new Peer(
-        metrics.counter(Metric.PEER_SENT_BYTES, name),
-        metrics.counter(Metric.PEER_RECEIVED_BYTES, name),
-        metrics.histogram(Metric.PEER_ROUND_TRIP, name));
+        metrics.counter(PeerMetric.PEER_SENT_BYTES, name),
+        metrics.counter(PeerMetric.PEER_RECEIVED_BYTES, name),
+        metrics.histogram(PeerMetric.PEER_ROUND_TRIP, name));
   }
 }

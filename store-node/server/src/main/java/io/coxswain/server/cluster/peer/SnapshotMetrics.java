@@ -1,9 +1,9 @@
 package io.coxswain.server.cluster.peer;
 
-import static io.coxswain.server.base.metrics.Metric.*;
+import static io.coxswain.server.base.metrics.PeerMetric.*;
 
 import io.coxswain.raft.MemberId;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.MetricFamily;
 import io.coxswain.server.base.metrics.Metrics;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class SnapshotMetrics implements SnapshotObserver {
         .computeIfAbsent(peer, _ -> new AtomicLong());
   }
 
-  private void count(Metric metric, String peer) {
+  private void count(MetricFamily metric, String peer) {
     metrics.counter(metric, peer).increment();
   }
 

@@ -1,5 +1,8 @@
 package io.coxswain.server.cluster.tuning;
 
+import static io.coxswain.server.base.metrics.PeerMetric.*;
+import static io.coxswain.server.base.metrics.TimingMetric.*;
+
 import io.coxswain.api.telemetry.Campaign;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.LinkTelemetry;
@@ -7,7 +10,6 @@ import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.diagnosis.Cause;
 import io.coxswain.diagnosis.Findings;
 import io.coxswain.raft.MemberId;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.cluster.timing.CampaignLog;
 import java.util.EnumSet;
@@ -23,13 +25,12 @@ public final class TuningMetrics {
   /// Registers the metrics, which are computed on each scrape.
   public static void bind(Metrics metrics, long memberId, Tuner tuner, CampaignLog campaigns) {
     metrics.registerCallback(
-        Metric.TIMING_TARGET,
-        () -> tuner.assessment().getTarget().getElectionMillis() / 1e3);
+        TIMING_TARGET, () -> tuner.assessment().getTarget().getElectionMillis() / 1e3);
     metrics.registerCallback(
-        Metric.UNFIT, () -> tuner.assessment().getUnfitIdsList().contains(memberId) ? 1 : 0);
+        UNFIT, () -> tuner.assessment().getUnfitIdsList().contains(memberId) ? 1 : 0);
     for (Cause cause : Cause.values()) {
       metrics.registerCallback(
-          Metric.FINDING,
+          FINDING,
           () ->
               tuner.assessment().getFindingsList().stream()
                   .filter(finding -> finding.getCause().equals(cause.label()))
@@ -38,7 +39,7 @@ public final class TuningMetrics {
           cause.label());
     }
     metrics.registerMultiCallback(
-        Metric.CULPRIT,
+        CULPRIT,
         () ->
             Findings.of(tuner.assessment()).stream()
                 .collect(
@@ -49,7 +50,7 @@ public final class TuningMetrics {
     for (Campaign.Trigger trigger :
         EnumSet.complementOf(EnumSet.of(Campaign.Trigger.UNRECOGNIZED))) {
       metrics.registerCallback(
-          Metric.CAMPAIGNS,
+          CAMPAIGNS,
           () -> (double) campaigns.count(trigger),
           trigger.name().toLowerCase(Locale.ROOT));
     }
@@ -61,29 +62,22 @@ public final class TuningMetrics {
   }
 
   private static void bind(Metrics metrics, Supplier<Telemetry> own) {
-    metrics.registerCallback(Metric.TIMER_SHARE, () -> own.get().getTimerShare());
-    metrics.registerCallback(Metric.THROTTLED, () -> own.get().getHost().getThrottledShare());
-    metrics.registerCallback(Metric.RUN_QUEUE, () -> own.get().getHost().getRunQueueShare());
-    metrics.registerCallback(Metric.STEAL, () -> own.get().getHost().getStealShare());
-    metrics.registerCallback(Metric.PRESSURE, () -> own.get().getHost().getCpuPressure(), "cpu");
-    metrics.registerCallback(Metric.PRESSURE, () -> own.get().getHost().getIoPressure(), "io");
+    metrics.registerCallback(TIMER_SHARE, () -> own.get().getTimerShare());
+    metrics.registerCallback(THROTTLED, () -> own.get().getHost().getThrottledShare());
+    metrics.registerCallback(RUN_QUEUE, () -> own.get().getHost().getRunQueueShare());
+    metrics.registerCallback(STEAL, () -> own.get().getHost().getStealShare());
+    metrics.registerCallback(PRESSURE, () -> own.get().getHost().getCpuPressure(), "cpu");
+    metrics.registerCallback(PRESSURE, () -> own.get().getHost().getIoPressure(), "io");
+    metrics.registerCallback(PRESSURE, () -> own.get().getHost().getMemoryPressure(), "memory");
     metrics.registerCallback(
-        Metric.PRESSURE, () -> own.get().getHost().getMemoryPressure(), "memory");
+        QUEUE_AGE, () -> own.get().getQueues().getConsensusMillis() / 1e3, "consensus");
     metrics.registerCallback(
-        Metric.QUEUE_AGE,
-        () -> own.get().getQueues().getConsensusMillis() / 1e3,
-        "consensus");
+        QUEUE_AGE, () -> own.get().getQueues().getApplyMillis() / 1e3, "apply");
     metrics.registerCallback(
-        Metric.QUEUE_AGE,
-        () -> own.get().getQueues().getApplyMillis() / 1e3,
-        "apply");
-    metrics.registerCallback(
-        Metric.QUEUE_AGE,
-        () -> own.get().getQueues().getWriteMillis() / 1e3,
-        "write");
+        QUEUE_AGE, () -> own.get().getQueues().getWriteMillis() / 1e3, "write");
 
     metrics.registerMultiCallback(
-        Metric.DISTANCE,
+        DISTANCE,
         () ->
             own.get().getLinksList().stream()
                 .filter(LinkTelemetry::hasRoundTripMillis)
@@ -92,7 +86,7 @@ public final class TuningMetrics {
                         link -> List.of(MemberId.format(link.getMemberId())),
                         link -> link.getRoundTripMillis() / 1e3)));
     metrics.registerMultiCallback(
-        Metric.TCP_ROUND_TRIP,
+        TCP_ROUND_TRIP,
         () ->
             own.get().getLinksList().stream()
                 .collect(

@@ -38,7 +38,7 @@ import io.coxswain.api.etcd.AuthenticateRequest;
 import io.coxswain.api.etcd.AuthenticateResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.server.base.fault.RequestFailed;
-import io.coxswain.server.base.metrics.Metric;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.access.Logins;
@@ -102,7 +102,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.answers = answers;
-    measuring.metrics().registerCallback(Metric.AUTH_REVISION, () -> auth.get().revision());
+    measuring.metrics().registerCallback(ServerMetric.AUTH_REVISION, () -> auth.get().revision());
   }
 
   @Override

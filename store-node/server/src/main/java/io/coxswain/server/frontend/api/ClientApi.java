@@ -7,8 +7,8 @@ import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.Randomness;
 import io.coxswain.server.frontend.api.access.Access;
@@ -126,7 +126,7 @@ public final class ClientApi {
                 grpcHealth.getHealthService())
             .map(BindableService::bindService)
             .toList();
-    Metrics.Count sentBytes = metrics.counter(Metric.CLIENT_SENT_BYTES);
+    Metrics.Count sentBytes = metrics.counter(ServerMetric.CLIENT_SENT_BYTES);
     leaderRequired = new LeaderRequired(backend.facts());
     CallGate gate = new CallGate(backend.facts(), leaderRequired, metrics);
     CallCounts counts =

@@ -2,7 +2,6 @@ package io.coxswain.server.frontend.gateway;
 
 import io.coxswain.server.base.config.BrowserAccess;
 import io.coxswain.server.base.metrics.LimitMetric;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.platform.Sockets;
 import io.coxswain.server.base.platform.WaitingThreads;
@@ -175,8 +174,8 @@ public final class ClientGateway {
           metrics.registerCallback(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);
           metrics.registerCallback(LimitMetric.CLIENT_POOL_REJECTED, pool::rejected, name);
         });
-    metrics.registerCallback(Metric.CLIENT_CONNECTIONS, inbound.connections()::openCount);
-    metrics.registerCallback(Metric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
+    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS, inbound.connections()::openCount);
+    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
   }
 
   /// Returns a channel that never goes idle, so that it opens every call on the calling thread,

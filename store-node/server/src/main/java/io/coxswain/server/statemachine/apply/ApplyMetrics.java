@@ -1,12 +1,12 @@
 package io.coxswain.server.statemachine.apply;
 
-import static io.coxswain.server.base.metrics.Metric.DELETES;
-import static io.coxswain.server.base.metrics.Metric.LEASES_GRANTED;
-import static io.coxswain.server.base.metrics.Metric.LEASES_REVOKED;
-import static io.coxswain.server.base.metrics.Metric.LEASE_TTL;
-import static io.coxswain.server.base.metrics.Metric.PUTS;
-import static io.coxswain.server.base.metrics.Metric.SLOW_APPLY;
-import static io.coxswain.server.base.metrics.Metric.TXNS;
+import static io.coxswain.server.base.metrics.ServerMetric.SLOW_APPLY;
+import static io.coxswain.server.base.metrics.StorageMetric.DELETES;
+import static io.coxswain.server.base.metrics.StorageMetric.LEASES_GRANTED;
+import static io.coxswain.server.base.metrics.StorageMetric.LEASES_REVOKED;
+import static io.coxswain.server.base.metrics.StorageMetric.LEASE_TTL;
+import static io.coxswain.server.base.metrics.StorageMetric.PUTS;
+import static io.coxswain.server.base.metrics.StorageMetric.TXNS;
 
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.etcd.DeleteRangeResponse;

@@ -1,7 +1,8 @@
 package io.coxswain.server.statemachine.apply;
 
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.ServerMetric;
+import io.coxswain.server.base.metrics.StorageMetric;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.EnumMap;
@@ -29,10 +30,10 @@ public final class WorkMetrics implements WorkObserver {
   public WorkMetrics(Metrics metrics, Clock clock) {
     this.clock = clock;
     this.metrics = metrics;
-    this.hashes = metrics.histogram(Metric.HASH_TIME);
-    this.sweeps = metrics.histogram(Metric.COMPACTION_PAUSE);
-    this.compactions = metrics.histogram(Metric.COMPACTION_TIME);
-    metrics.registerCallback(Metric.COMPACTION_LAST, () -> lastUnixSeconds);
+    this.hashes = metrics.histogram(StorageMetric.HASH_TIME);
+    this.sweeps = metrics.histogram(StorageMetric.COMPACTION_PAUSE);
+    this.compactions = metrics.histogram(StorageMetric.COMPACTION_TIME);
+    metrics.registerCallback(StorageMetric.COMPACTION_LAST, () -> lastUnixSeconds);
   }
 
   @Override
@@ -45,8 +46,8 @@ public final class WorkMetrics implements WorkObserver {
 
   private Outcomes outcomes(RequestKind kind) {
     return new Outcomes(
-        metrics.histogram(Metric.APPLY_TIME, VERSION, kind.etcdName(), "true"),
-        metrics.histogram(Metric.APPLY_TIME, VERSION, kind.etcdName(), "false"));
+        metrics.histogram(ServerMetric.APPLY_TIME, VERSION, kind.etcdName(), "true"),
+        metrics.histogram(ServerMetric.APPLY_TIME, VERSION, kind.etcdName(), "false"));
   }
 
   @Override

@@ -33,12 +33,12 @@ class MetricPageTest {
   private static String row(MetricFamily metric) {
     return "| `%s` | %s | %s | %s |"
         .formatted(
-            metric.familyName(),
-            kind(metric.type()),
-            metric.labels().isEmpty()
+            metric.spec().name(),
+            kind(metric.spec().type()),
+            metric.spec().labels().isEmpty()
                 ? ""
-                : metric.labels().stream().collect(joining("`, `", "`", "`")),
-            metric.help());
+                : metric.spec().labels().stream().collect(joining("`, `", "`", "`")),
+            metric.spec().help());
   }
 
   private static String kind(MetricType type) {
@@ -71,7 +71,7 @@ class MetricPageTest {
       # Metrics
 
       A member serves these metrics in the Prometheus text format at `/metrics`, on its client URLs and on `--listen-metrics-urls`.
-      This page is generated from the enums `Metric` and `LimitMetric` in `store-node/server`.
+      This page is generated from the enums of `MetricFamily` in `store-node/server`.
 
       - Metrics that begin with `etcd_`, `grpc_`, `process_` and `os_` have etcd's names, labels, types and buckets, so dashboards
         and alerts written for etcd (the etcd mixin) work unchanged. The etcd metrics that a member lacks are listed at the end.

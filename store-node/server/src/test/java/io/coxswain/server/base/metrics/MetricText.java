@@ -99,12 +99,12 @@ public final class MetricText {
 
   /// How often a histogram was fed.
   public double count(MetricFamily histogram, String... labels) {
-    return sum(histogram.familyName() + "_count", labels);
+    return sum(histogram.spec().name() + "_count", labels);
   }
 
   /// As [#sum(String, String...)].
   public double value(MetricFamily metric, String... labels) {
-    return sum(metric.familyName(), labels);
+    return sum(metric.spec().name(), labels);
   }
 
   /// `name type [labels] [bounds]` by name.
@@ -136,14 +136,14 @@ public final class MetricText {
   /// The same of a family of ours, as it is declared.
   public static String line(MetricFamily metric) {
     String type =
-        switch (metric.type()) {
+        switch (metric.spec().type()) {
           case GAUGE -> "gauge";
           case COUNTER, COUNTER_WITHOUT_SUFFIX -> "counter";
           default -> "histogram";
         };
     TreeSet<Double> bounds = new TreeSet<>();
-    Arrays.stream(metric.type().upperBounds()).forEach(bounds::add);
-    return line(metric.familyName(), type, new TreeSet<>(metric.labels()), bounds);
+    Arrays.stream(metric.spec().type().upperBounds()).forEach(bounds::add);
+    return line(metric.spec().name(), type, new TreeSet<>(metric.spec().labels()), bounds);
   }
 
   private static String line(

@@ -20,7 +20,8 @@ class MetricsTest {
 
   @Test
   void namesAreUsedOnce() {
-    assertThat(MetricFamily.all().stream().map(MetricFamily::familyName)).doesNotHaveDuplicates();
+    assertThat(MetricFamily.all().stream().map(metric -> metric.spec().name()))
+        .doesNotHaveDuplicates();
   }
 
   @Test
@@ -31,7 +32,7 @@ class MetricsTest {
   @Test
   void gaugesAreAskedAtScrape() throws IOException {
     double[] now = {1};
-    metrics.registerCallback(Metric.HAS_LEADER, () -> now[0]);
+    metrics.registerCallback(ServerMetric.HAS_LEADER, () -> now[0]);
     assertThat(text())
         .contains("# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1.0\n");
     now[0] = 0;
@@ -40,9 +41,9 @@ class MetricsTest {
 
   @Test
   void oneFamilyTakesManyLabelValues() throws IOException {
-    metrics.counter(Metric.PEER_SENT_BYTES, "a").add(10);
-    metrics.counter(Metric.PEER_SENT_BYTES, "b").add(20);
-    metrics.counter(Metric.PEER_SENT_BYTES, "a").add(1);
+    metrics.counter(PeerMetric.PEER_SENT_BYTES, "a").add(10);
+    metrics.counter(PeerMetric.PEER_SENT_BYTES, "b").add(20);
+    metrics.counter(PeerMetric.PEER_SENT_BYTES, "a").add(1);
     assertThat(text())
         .contains(
             "etcd_network_peer_sent_bytes_total{To=\"a\"} 11.0\n",
@@ -52,7 +53,7 @@ class MetricsTest {
   /// The mixin's alert rules ask for these very buckets.
   @Test
   void syncsFallIntoEtcdsBuckets() throws IOException {
-    DoubleConsumer fsync = metrics.histogram(Metric.WAL_FSYNC);
+    DoubleConsumer fsync = metrics.histogram(StorageMetric.WAL_FSYNC);
     fsync.accept(0.003);
     assertThat(text())
         .contains(
@@ -66,19 +67,19 @@ class MetricsTest {
 
   @Test
   void namesWithoutSuffixStayAsTheyAre() throws IOException {
-    metrics.counter(Metric.HEALTH_SUCCESS).increment();
+    metrics.counter(ServerMetric.HEALTH_SUCCESS).increment();
     assertThat(text()).contains("\netcd_server_health_success 1.0\n");
   }
 
   @Test
   void labelsAndTypesAreChecked() {
-    assertThatThrownBy(() -> metrics.counter(Metric.PEER_SENT_BYTES))
+    assertThatThrownBy(() -> metrics.counter(PeerMetric.PEER_SENT_BYTES))
         .hasMessageContaining("etcd_network_peer_sent_bytes_total has the labels [To]");
-    assertThatThrownBy(() -> metrics.counter(Metric.HAS_LEADER))
+    assertThatThrownBy(() -> metrics.counter(ServerMetric.HAS_LEADER))
         .hasMessageContaining("cannot be counted");
-    assertThatThrownBy(() -> metrics.histogram(Metric.HAS_LEADER))
+    assertThatThrownBy(() -> metrics.histogram(ServerMetric.HAS_LEADER))
         .hasMessageContaining("cannot be observed");
-    assertThatThrownBy(() -> metrics.registerCallback(Metric.WAL_FSYNC, () -> 1))
+    assertThatThrownBy(() -> metrics.registerCallback(StorageMetric.WAL_FSYNC, () -> 1))
         .hasMessageContaining("cannot be computed");
   }
 

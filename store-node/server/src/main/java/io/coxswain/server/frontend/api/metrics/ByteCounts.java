@@ -1,8 +1,8 @@
 package io.coxswain.server.frontend.api.metrics;
 
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.metrics.Metrics.Count;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 
@@ -11,8 +11,8 @@ public final class ByteCounts extends ServerStreamTracer.Factory {
   private final ServerStreamTracer tracer;
 
   public ByteCounts(Metrics metrics) {
-    Count sent = metrics.counter(Metric.CLIENT_SENT_BYTES);
-    Count received = metrics.counter(Metric.CLIENT_RECEIVED_BYTES);
+    Count sent = metrics.counter(ServerMetric.CLIENT_SENT_BYTES);
+    Count received = metrics.counter(ServerMetric.CLIENT_RECEIVED_BYTES);
     // The tracer has no per-stream state, so all streams share it.
     tracer =
         new ServerStreamTracer() {

@@ -1,9 +1,9 @@
 package io.coxswain.server.frontend.api.metrics;
 
 import com.google.common.base.CaseFormat;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.metrics.Metrics.Count;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.base.world.Clock;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -125,16 +125,17 @@ public final class CallCounts implements ServerInterceptor {
       String service = Objects.requireNonNull(method.getServiceName());
       String name = Objects.requireNonNull(method.getBareMethodName());
       unary = method.getType() == MethodDescriptor.MethodType.UNARY;
-      started = metrics.counter(Metric.GRPC_STARTED, type, service, name);
-      received = metrics.counter(Metric.GRPC_RECEIVED, type, service, name);
-      sent = metrics.counter(Metric.GRPC_SENT, type, service, name);
+      started = metrics.counter(ServerMetric.GRPC_STARTED, type, service, name);
+      received = metrics.counter(ServerMetric.GRPC_RECEIVED, type, service, name);
+      sent = metrics.counter(ServerMetric.GRPC_SENT, type, service, name);
       timers =
           clock
-              .map(now -> timers(now, metrics.histogram(Metric.GRPC_HANDLING, type, service, name)))
+              .map(now ->
+                  timers(now, metrics.histogram(ServerMetric.GRPC_HANDLING, type, service, name)))
               .orElse(() -> () -> {});
       for (Status.Code code : Status.Code.values()) {
         handled.put(
-            code, metrics.counter(Metric.GRPC_HANDLED, type, service, name, codeName(code)));
+            code, metrics.counter(ServerMetric.GRPC_HANDLED, type, service, name, codeName(code)));
       }
     }
 

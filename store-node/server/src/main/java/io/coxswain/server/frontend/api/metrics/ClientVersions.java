@@ -1,8 +1,8 @@
 package io.coxswain.server.frontend.api.metrics;
 
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.metrics.Metrics.Count;
+import io.coxswain.server.base.metrics.ServerMetric;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -32,7 +32,8 @@ public final class ClientVersions {
               : OTHER;
       known =
           counts.computeIfAbsent(
-              label, l -> metrics.counter(Metric.CLIENT_REQUESTS, isUnary ? "unary" : "stream", l));
+              label,
+              l -> metrics.counter(ServerMetric.CLIENT_REQUESTS, isUnary ? "unary" : "stream", l));
     }
     known.increment();
   }

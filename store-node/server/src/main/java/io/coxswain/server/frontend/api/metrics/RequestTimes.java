@@ -1,7 +1,7 @@
 package io.coxswain.server.frontend.api.metrics;
 
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.base.world.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +63,8 @@ public final class RequestTimes {
     Map<String, DoubleConsumer> known = success ? successes : failures;
     known
         .computeIfAbsent(
-            type, name -> metrics.histogram(Metric.REQUEST_TIME, name, String.valueOf(success)))
+            type,
+            name -> metrics.histogram(ServerMetric.REQUEST_TIME, name, String.valueOf(success)))
         .accept((clock.nanoTime() - begun) / 1e9);
   }
 }

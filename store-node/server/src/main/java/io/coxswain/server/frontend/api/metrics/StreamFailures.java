@@ -2,9 +2,9 @@ package io.coxswain.server.frontend.api.metrics;
 
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.WatchGrpc;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.metrics.Metrics.Count;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
@@ -35,7 +35,7 @@ public final class StreamFailures extends ServerStreamTracer.Factory {
   }
 
   private static ServerStreamTracer tracer(Metrics metrics, String api) {
-    Count failures = metrics.counter(Metric.STREAM_FAILURES, "receive", api);
+    Count failures = metrics.counter(ServerMetric.STREAM_FAILURES, "receive", api);
     return new ServerStreamTracer() {
       @Override
       public void streamClosed(Status status) {

@@ -2,8 +2,9 @@ package io.coxswain.server.frontend.api.metrics;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.ServerMetric;
+import io.coxswain.server.base.metrics.StorageMetric;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.frontend.api.backend.ApiBackend;
 import io.coxswain.server.statemachine.watch.WatchAccount;
@@ -58,8 +59,8 @@ public final class TimedBackend {
 
     Ranges(KvReads kv, Metrics metrics) {
       this.kv = kv;
-      this.successes = metrics.histogram(Metric.RANGE_TIME, "true");
-      this.failures = metrics.histogram(Metric.RANGE_TIME, "false");
+      this.successes = metrics.histogram(ServerMetric.RANGE_TIME, "true");
+      this.failures = metrics.histogram(ServerMetric.RANGE_TIME, "false");
     }
 
     @Override
@@ -125,10 +126,10 @@ public final class TimedBackend {
 
     Watches(WatchHub hub, Metrics metrics) {
       this.hub = hub;
-      this.events = metrics.histogram(Metric.WATCH_EVENTS_TIME);
-      this.perEvent = metrics.histogram(Metric.WATCH_EVENT_TIME);
-      this.control = metrics.histogram(Metric.WATCH_CONTROL_TIME);
-      this.progress = metrics.histogram(Metric.WATCH_PROGRESS_TIME);
+      this.events = metrics.histogram(StorageMetric.WATCH_EVENTS_TIME);
+      this.perEvent = metrics.histogram(StorageMetric.WATCH_EVENT_TIME);
+      this.control = metrics.histogram(StorageMetric.WATCH_CONTROL_TIME);
+      this.progress = metrics.histogram(StorageMetric.WATCH_PROGRESS_TIME);
     }
 
     @Override

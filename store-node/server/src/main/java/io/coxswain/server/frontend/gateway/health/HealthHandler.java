@@ -1,9 +1,9 @@
 package io.coxswain.server.frontend.gateway.health;
 
 import io.coxswain.api.etcd.AlarmType;
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.metrics.Metrics.Count;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.frontend.gateway.http.Exchange;
 import io.coxswain.server.frontend.gateway.http.Handler;
 import io.coxswain.server.frontend.gateway.http.HttpReply;
@@ -22,8 +22,8 @@ public final class HealthHandler implements Handler {
 
   public HealthHandler(MemberHealth health, Metrics metrics) {
     this.health = health;
-    this.healthy = metrics.counter(Metric.HEALTH_SUCCESS);
-    this.unhealthy = metrics.counter(Metric.HEALTH_FAILURES);
+    this.healthy = metrics.counter(ServerMetric.HEALTH_SUCCESS);
+    this.unhealthy = metrics.counter(ServerMetric.HEALTH_FAILURES);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.coxswain.server.frontend.gateway.health;
 
-import io.coxswain.server.base.metrics.Metric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.metrics.ServerMetric;
 import io.coxswain.server.frontend.gateway.http.Exchange;
 import io.coxswain.server.frontend.gateway.http.GetOnly;
 import io.coxswain.server.frontend.gateway.http.Handler;
@@ -103,13 +103,15 @@ public final class ProbeHandler {
   private void record(Outcome outcome) {
     boolean passed = outcome.failure().isEmpty();
     String name = outcome.check().name();
-    metrics.counter(Metric.HEALTH_CHECKS, type, name, passed ? "success" : "error").increment();
+    metrics
+        .counter(ServerMetric.HEALTH_CHECKS, type, name, passed ? "success" : "error")
+        .increment();
     lastResults
         .computeIfAbsent(
             name,
             _ -> {
               AtomicInteger last = new AtomicInteger();
-              metrics.registerCallback(Metric.HEALTH_CHECK, last::get, type, name);
+              metrics.registerCallback(ServerMetric.HEALTH_CHECK, last::get, type, name);
               return last;
             })
         .set(passed ? 1 : 0);
