@@ -1,5 +1,6 @@
 package io.coxswain.client;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.SnapshotRequest;
 import io.coxswain.api.etcd.SnapshotResponse;
@@ -9,26 +10,29 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to one member of a cluster. After a failed call it moves to the next member. Only
-/// `close` is thread-safe.
+/// `channel` and `close` are thread-safe.
 public final class Connection implements AutoCloseable {
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final int ATTEMPTS = 8;
+
   private final String name;
   private final Endpoints endpoints;
   private volatile @Nullable ManagedChannel channel;
   private int nextIndex;
   private int addressCount = 1;
-
-  /// Calls that go to the same member.
-  public interface Calls<T> {
-    T on(Channel member) throws IOException;
-  }
 
   /// @param name identifies the cluster in error messages
   public Connection(String name, Endpoints endpoints) {
@@ -36,17 +40,23 @@ public final class Connection implements AutoCloseable {
     this.endpoints = endpoints;
   }
 
-  public <T> T call(Calls<T> calls) throws IOException {
+  /// The channel to the current member. If there is none, it opens one to the next member.
+  public synchronized Channel channel() throws IOException {
+    ManagedChannel member = channel;
+    if (member == null) {
+      List<ManagedChannel> all = endpoints.connect();
+      addressCount = all.size();
+      member = all.remove(Math.floorMod(nextIndex++, addressCount));
+      all.forEach(ManagedChannel::shutdownNow);
+      channel = member;
+    }
+    return member;
+  }
+
+  /// Makes one attempt, so the call need not be safe to repeat.
+  public <T> T call(MemberCall<T> calls) throws IOException {
     try {
-      ManagedChannel member = channel;
-      if (member == null) {
-        List<ManagedChannel> all = endpoints.connect();
-        addressCount = all.size();
-        member = all.remove(Math.floorMod(nextIndex++, addressCount));
-        all.forEach(ManagedChannel::shutdownNow);
-        channel = member;
-      }
-      return calls.on(member);
+      return calls.on(channel());
     } catch (StatusRuntimeException failed) {
       close();
       throw new IOException(name + ": " + Failures.describe(failed), failed);
@@ -54,7 +64,7 @@ public final class Connection implements AutoCloseable {
   }
 
   /// Repeats a failed call at each other member, and throws the last failure. The call must be safe to repeat.
-  public <T> T callAnyMember(Calls<T> calls) throws IOException {
+  public <T> T callAnyMember(MemberCall<T> calls) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
         return call(calls);
@@ -66,8 +76,56 @@ public final class Connection implements AutoCloseable {
     }
   }
 
+  /// Repeats a call at the next member after a transient failure. The call must be safe to repeat.
+  public <T> T callWithRetries(MemberCall<T> calls) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return call(calls);
+      } catch (IOException failed) {
+        if (!Failures.isTransient(failed) || attempt == ATTEMPTS) {
+          throw failed;
+        }
+        Uninterruptibles.sleepUninterruptibly(RETRY_PAUSE);
+      }
+    }
+  }
+
+  /// Returns empty if no member is connected or the RPC fails.
+  <T> Optional<T> tryCurrentMember(MemberCall<T> read) throws IOException {
+    Channel member = channel;
+    return member == null ? Optional.empty() : read.emptyIf(_ -> true).on(member);
+  }
+
+  /// Sends a read to all members in parallel, and stays with the one whose response has the lowest
+  /// rank. Rank 0 ends the search, so that an unresponsive member does not delay it.
+  ///
+  /// @throws StatusRuntimeException the first member's failure, if none responds
+  <T> T selectMember(MemberCall<T> read, ToIntFunction<T> rank) throws IOException {
+    close();
+    List<ManagedChannel> members = endpoints.connect();
+    try {
+      BlockingQueue<Future<T>> finished = new LinkedBlockingQueue<>();
+      var calls = new ExecutorCompletionService<T>(Thread::startVirtualThread, finished);
+      List<Future<T>> all = members.stream().map(one -> calls.submit(() -> read.on(one))).toList();
+      Future<T> best = all.getFirst();
+      int bestRank = Integer.MAX_VALUE;
+      for (int i = 0; i < all.size() && bestRank > 0; i++) {
+        Future<T> next = Uninterruptibles.takeUninterruptibly(finished);
+        if (next.state() == Future.State.SUCCESS && rank.applyAsInt(next.resultNow()) < bestRank) {
+          best = next;
+          bestRank = rank.applyAsInt(next.resultNow());
+        }
+      }
+      T response = await(best);
+      channel = members.remove(all.indexOf(best));
+      return response;
+    } finally {
+      members.forEach(ManagedChannel::shutdownNow);
+    }
+  }
+
   /// How many addresses the URLs resolved to when the latest connection was made.
-  public int addressCount() {
+  int addressCount() {
     return addressCount;
   }
 

@@ -1,5 +1,6 @@
 package io.coxswain.client;
 
+import io.coxswain.api.error.WireError;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.channels.ClosedChannelException;
@@ -8,12 +9,28 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/// Turns exceptions into messages for users.
+/// Classifies exceptions, and turns them into messages for users.
 public final class Failures {
   /// The description of a call whose deadline has passed.
   public static final String TIMED_OUT = "the request timed out";
 
   private Failures() {}
+
+  public static boolean is(Throwable failed, WireError error) {
+    return error.text().equals(Status.fromThrowable(failed).getDescription());
+  }
+
+  public static boolean isUnimplemented(Throwable failed) {
+    return Status.fromThrowable(failed).getCode() == Status.Code.UNIMPLEMENTED;
+  }
+
+  /// Whether another member, a new login or a later attempt may succeed.
+  static boolean isTransient(Throwable failed) {
+    return switch (Status.fromThrowable(failed).getCode()) {
+      case UNAVAILABLE, DEADLINE_EXCEEDED, UNAUTHENTICATED -> true;
+      default -> is(failed, WireError.TOO_MANY_REQUESTS);
+    };
+  }
 
   /// Describes a failure. Where possible, the text omits details that vary between attempts.
   public static String describe(Throwable failed) {

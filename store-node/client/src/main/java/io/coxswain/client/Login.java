@@ -54,7 +54,7 @@ final class Login implements ClientInterceptor {
                 .authenticate(request)
                 .getToken());
       } catch (StatusRuntimeException refused) {
-        if (!WireError.AUTH_NOT_ENABLED.text().equals(refused.getStatus().getDescription())) {
+        if (!Failures.is(refused, WireError.AUTH_NOT_ENABLED)) {
           throw refused;
         }
       }

@@ -1,7 +1,5 @@
 package io.coxswain.tools.agent;
 
-import io.coxswain.api.backup.LogGrpc;
-import io.coxswain.api.backup.ReadLogRequest;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVRequest;
 import io.coxswain.api.etcd.HashKVResponse;
@@ -9,20 +7,14 @@ import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.header.FreshHash;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
-import io.coxswain.client.LogResponses;
-import io.grpc.ManagedChannel;
+import io.coxswain.client.LogReader;
+import io.coxswain.client.MemberCall;
+import io.grpc.Channel;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Reads from the members over gRPC. It uses the leader only if no follower can serve the request.
 /// Thread-safe.
@@ -30,70 +22,40 @@ public final class GrpcSource implements Source, AutoCloseable {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration HASH_TIMEOUT = Duration.ofMinutes(10);
 
-  /// After this many reads from the leader, the reader looks for a follower again.
-  private static final int READS_AT_LEADER_MAX = 200;
-
   private final Endpoints endpoints;
   private volatile long clusterId;
-  private final Reader reader = new Reader();
-  private final Reader prober = new Reader();
+  private final LogReader reader;
+  private final LogReader prober;
 
   /// @param clusterId the expected cluster ID; members of other clusters are not used. If 0, the ID
   ///     is taken from the first response.
   public GrpcSource(Endpoints endpoints, long clusterId) {
     this.endpoints = endpoints;
     this.clusterId = clusterId;
+    this.reader = newReader(newConnection());
+    this.prober = newReader(newConnection());
   }
 
-  private record Choice(ManagedChannel member, ReadLogResponse response) {}
+  private Connection newConnection() {
+    return new Connection("the cluster", endpoints);
+  }
 
-  /// Keeps reading from the same member, because a new connection costs a TLS handshake and a
-  /// login.
-  private final class Reader {
-    private volatile @Nullable ManagedChannel channel;
-    private int readsAtLeader;
-
-    synchronized ReadLogResponse read(long fromIndex) throws IOException {
-      ManagedChannel member = channel;
-      if (member != null) {
-        try {
-          ReadLogResponse response = readLog(member, fromIndex);
-          if (!LogResponses.isReleased(fromIndex, response)
-              && (!response.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX)) {
-            return response;
-          }
-        } catch (StatusRuntimeException _) {
-          // All members are queried next, and that throws if none responds.
-        }
-        close();
-      }
-      Choice choice = choose(fromIndex);
-      channel = choice.member();
-      readsAtLeader = 0;
-      return choice.response();
-    }
-
-    void close() {
-      Optional.ofNullable(channel).ifPresent(ManagedChannel::shutdownNow);
-      channel = null;
-    }
+  private LogReader newReader(Connection connection) {
+    return new LogReader(connection, fromIndex -> member -> readLog(member, fromIndex));
   }
 
   @Override
   public ReadLogResponse read(long fromIndex) throws IOException {
-    return reader.read(fromIndex);
+    return reader.readPreferringFollower(fromIndex);
   }
 
   @Override
   public ReadLogResponse probe(long fromIndex) throws IOException {
-    return prober.read(fromIndex);
+    return prober.readPreferringFollower(fromIndex);
   }
 
-  private ReadLogResponse readLog(ManagedChannel member, long fromIndex) {
-    ReadLogResponse response =
-        LogGrpc.newBlockingStub(member)
-            .withDeadlineAfter(READ_TIMEOUT)
-            .read(ReadLogRequest.newBuilder().setFromIndex(fromIndex).build());
+  private ReadLogResponse readLog(Channel member, long fromIndex) throws IOException {
+    ReadLogResponse response = LogReader.request(fromIndex, READ_TIMEOUT).on(member);
     if (clusterId != 0 && response.getClusterId() != clusterId) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
@@ -105,80 +67,28 @@ public final class GrpcSource implements Source, AutoCloseable {
     return response;
   }
 
-  /// Selects the member to read from. All are queried in parallel, so that an unresponsive member
-  /// does not delay the choice of a healthy follower.
-  private Choice choose(long fromIndex) throws IOException {
-    List<ManagedChannel> members = endpoints.connect();
-    try {
-      CompletableFuture<Choice> follower = new CompletableFuture<>();
-      List<CompletableFuture<Choice>> responses =
-          members.stream()
-              .map(member ->
-                  CompletableFuture.supplyAsync(
-                      () -> {
-                        Choice choice = new Choice(member, readLog(member, fromIndex));
-                        if (rank(fromIndex, choice) == 0) {
-                          follower.complete(choice);
-                        }
-                        return choice;
-                      },
-                      Thread::startVirtualThread))
-              .toList();
-      CompletableFuture.anyOf(
-              follower,
-              CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
-                  .exceptionally(_ -> null))
-          .join();
-      Choice best =
-          Stream.concat(Stream.of(follower), responses.stream())
-              .filter(response -> response.state() == Future.State.SUCCESS)
-              .map(Future::resultNow)
-              .min(Comparator.comparingInt(choice -> rank(fromIndex, choice)))
-              .orElseThrow(() ->
-                  Status.fromThrowable(responses.getFirst().exceptionNow()).asRuntimeException());
-      members.remove(best.member());
-      return best;
-    } finally {
-      members.forEach(ManagedChannel::shutdownNow);
-    }
-  }
-
-  private static int rank(long fromIndex, Choice choice) {
-    return (LogResponses.isReleased(fromIndex, choice.response()) ? 2 : 0)
-        + (choice.response().getLeads() ? 1 : 0);
-  }
-
   @Override
   public Hash hash() throws IOException {
-    Choice choice = choose(0);
-    try {
+    try (Connection connection = newConnection()) {
+      ReadLogResponse position = newReader(connection).readPreferringFollower(0);
       return new Hash(
-          choice.response().getAppliedIndex(),
-          MaintenanceGrpc.newBlockingStub(choice.member())
-              .withInterceptors(FreshHash.interceptor())
-              .withDeadlineAfter(HASH_TIMEOUT)
-              .hashKV(
-                  HashKVRequest.newBuilder().setRevision(choice.response().getRevision()).build()));
-    } finally {
-      choice.member().shutdownNow();
+          position.getAppliedIndex(),
+          MemberCall.freshHash(position.getRevision(), HASH_TIMEOUT).on(connection.channel()));
     }
   }
 
   @Override
   public HashKVResponse snapshot(OutputStream file) throws IOException {
-    Choice choice = choose(0);
-    try {
+    try (Connection connection = newConnection()) {
+      long revision = newReader(connection).readPreferringFollower(0).getRevision();
       // Start the hash and the snapshot together: a compaction between them would make the hashes
       // incomparable.
       Future<HashKVResponse> hash =
-          MaintenanceGrpc.newFutureStub(choice.member())
+          MaintenanceGrpc.newFutureStub(connection.channel())
               .withInterceptors(FreshHash.interceptor())
-              .hashKV(
-                  HashKVRequest.newBuilder().setRevision(choice.response().getRevision()).build());
-      Connection.saveSnapshot(choice.member(), file);
+              .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+      Connection.saveSnapshot(connection.channel(), file);
       return Connection.await(hash);
-    } finally {
-      choice.member().shutdownNow();
     }
   }
 

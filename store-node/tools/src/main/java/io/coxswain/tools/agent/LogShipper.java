@@ -3,7 +3,7 @@ package io.coxswain.tools.agent;
 import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.ReadLogResponse;
-import io.coxswain.client.LogResponses;
+import io.coxswain.client.LogReader;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.ArchiveEnd;
 import io.coxswain.tools.archive.LogDigest;
@@ -123,7 +123,7 @@ final class LogShipper {
     }
     Instant requestedAt = clock.instant();
     ReadLogResponse response = guard.read(lastIndex + 1);
-    if (LogResponses.isReleased(lastIndex + 1, response)) {
+    if (LogReader.isReleased(lastIndex + 1, response)) {
       LOG.atWarn()
           .addKeyValue("index", lastIndex + 1)
           .log(

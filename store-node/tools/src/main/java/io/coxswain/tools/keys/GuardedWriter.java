@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.client.Failures;
 import io.coxswain.server.base.keys.KeyRange;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -102,8 +103,8 @@ final class GuardedWriter {
         commit(changes);
         changes.clear();
       } catch (IOException failed) {
-        if (!LiveCluster.isError(failed, WireError.TOO_MANY_OPS)
-            && !LiveCluster.isError(failed, WireError.REQUEST_TOO_LARGE)) {
+        if (!Failures.is(failed, WireError.TOO_MANY_OPS)
+            && !Failures.is(failed, WireError.REQUEST_TOO_LARGE)) {
           throw failed;
         }
         if (changes.size() == 1) {

@@ -2,14 +2,10 @@ package io.coxswain.tools.keys;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.AdminGrpc;
-import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.ListTenantsRequest;
-import io.coxswain.api.backup.LogGrpc;
-import io.coxswain.api.backup.ReadLogRequest;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.KVGrpc;
@@ -22,31 +18,30 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
+import io.coxswain.client.Failures;
+import io.coxswain.client.LogReader;
+import io.coxswain.client.MemberCall;
 import io.coxswain.server.base.keys.KeyRange;
 import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The client that a prefix restore uses for the running cluster. After a transient failure it
 /// tries the next member. Not thread-safe.
 public final class LiveCluster implements AutoCloseable {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
-  private static final int ATTEMPTS = 8;
   private static final int PAGE_KEYS_MAX = 1024;
   private static final int PAGE_BYTES_MAX = 8 << 20;
   private static final int LEASES_CACHED = 10_000;
-  private static final Set<Status.Code> TRANSIENT =
-      Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAUTHENTICATED);
 
   private final Connection connection;
   private final Cache<Long, Boolean> leases =
       CacheBuilder.newBuilder().maximumSize(LEASES_CACHED).build();
   private int pageKeys = 4;
-  private boolean retried;
 
   public LiveCluster(Endpoints endpoints) {
     this.connection = new Connection("the request to " + endpoints.urls() + " failed", endpoints);
@@ -54,34 +49,25 @@ public final class LiveCluster implements AutoCloseable {
 
   /// The cluster's identity, applied index and revision.
   public ReadLogResponse position() throws IOException {
-    return call(member ->
-        LogGrpc.newBlockingStub(member)
-            .withDeadlineAfter(CALL_TIMEOUT)
-            .read(ReadLogRequest.getDefaultInstance()));
+    return call(LogReader.request(0, CALL_TIMEOUT));
   }
 
   /// Creates a [SpaceCheck] from the current usage of one member and of all tenants.
   SpaceCheck spaceCheck() throws IOException {
-    DescribeResponse described =
-        call(member -> admin(member).describe(DescribeRequest.getDefaultInstance()));
+    DescribeResponse described = call(MemberCall.describe(CALL_TIMEOUT));
     return new SpaceCheck(
         described.getSpace(),
         described.getTenants() == 0
             ? List.of()
-            : call(member -> admin(member).listTenants(ListTenantsRequest.getDefaultInstance()))
+            : call(AdminGrpc.getListTenantsMethod(), ListTenantsRequest.getDefaultInstance())
                 .getTenantsList());
   }
 
   /// The current number of keys, with the revision in the header.
   RangeResponse count(KeyRange range) throws IOException {
-    return call(member ->
-        kv(member)
-            .range(
-                RangeRequest.newBuilder()
-                    .setKey(range.from())
-                    .setRangeEnd(range.rangeEnd())
-                    .setCountOnly(true)
-                    .build()));
+    RangeRequest.Builder request =
+        RangeRequest.newBuilder().setKey(range.from()).setRangeEnd(range.rangeEnd());
+    return call(KVGrpc.getRangeMethod(), request.setCountOnly(true).build());
   }
 
   /// Returns the first page of a range. A request can limit only the number of keys, so the limit
@@ -114,13 +100,7 @@ public final class LiveCluster implements AutoCloseable {
     Boolean exists = leases.getIfPresent(id);
     if (exists == null) {
       LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-      exists =
-          call(member ->
-              LeaseGrpc.newBlockingStub(member)
-                      .withDeadlineAfter(CALL_TIMEOUT)
-                      .leaseTimeToLive(request)
-                      .getTTL()
-                  >= 0);
+      exists = call(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getTTL() >= 0;
       leases.put(id, exists);
     }
     return exists;
@@ -128,44 +108,37 @@ public final class LiveCluster implements AutoCloseable {
 
   /// @param txn its comparisons must fail once it has been applied, which makes a retry safe
   TxnResponse commit(TxnRequest txn) throws IOException {
-    TxnResponse response = call(member -> kv(member).txn(txn));
-    if (retried && !response.getSucceeded()) {
+    AtomicInteger attempts = new AtomicInteger();
+    TxnResponse response =
+        call(member -> {
+          attempts.incrementAndGet();
+          return kv(member).txn(txn);
+        });
+    if (attempts.get() > 1 && !response.getSucceeded()) {
       throw new IOException(
           "a transaction was interrupted, and either it or another client has changed the prefix");
     }
     return response;
   }
 
-  static boolean isError(IOException failure, WireError error) {
-    return error.text().equals(Status.fromThrowable(failure).getDescription());
-  }
-
-  private static AdminGrpc.AdminBlockingStub admin(Channel member) {
-    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
-  }
-
   private static KVGrpc.KVBlockingStub kv(Channel member) {
     return KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
   }
 
-  private <T> T call(Connection.Calls<T> calls) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      retried = attempt > 1;
-      try {
-        return connection.call(calls);
-      } catch (IOException failed) {
-        if (isError(failed, WireError.USER_EMPTY) || isError(failed, WireError.PERMISSION_DENIED)) {
-          throw new IOException(
-              failed.getMessage() + "; pass --credentials of a user with the role root", failed);
-        }
-        boolean retriable =
-            TRANSIENT.contains(Status.fromThrowable(failed).getCode())
-                || isError(failed, WireError.TOO_MANY_REQUESTS);
-        if (!retriable || attempt == ATTEMPTS) {
-          throw failed;
-        }
-        Uninterruptibles.sleepUninterruptibly(RETRY_PAUSE);
+  private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) throws IOException {
+    return call(MemberCall.of(method, request, CALL_TIMEOUT));
+  }
+
+  private <T> T call(MemberCall<T> calls) throws IOException {
+    try {
+      return connection.callWithRetries(calls);
+    } catch (IOException failed) {
+      if (Failures.is(failed, WireError.USER_EMPTY)
+          || Failures.is(failed, WireError.PERMISSION_DENIED)) {
+        throw new IOException(
+            failed.getMessage() + "; pass --credentials of a user with the role root", failed);
       }
+      throw failed;
     }
   }
 

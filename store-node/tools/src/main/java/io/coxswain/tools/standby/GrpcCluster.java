@@ -1,22 +1,18 @@
 package io.coxswain.tools.standby;
 
-import io.coxswain.api.backup.LogGrpc;
-import io.coxswain.api.backup.ReadLogRequest;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.error.WireError;
-import io.coxswain.api.etcd.HashKVRequest;
 import io.coxswain.api.etcd.HashKVResponse;
-import io.coxswain.api.etcd.MaintenanceGrpc;
-import io.coxswain.api.header.FreshHash;
 import io.coxswain.api.standby.DescribeStandbyRequest;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
-import io.coxswain.client.LogResponses;
+import io.coxswain.client.Failures;
+import io.coxswain.client.LogReader;
+import io.coxswain.client.MemberCall;
 import io.grpc.Channel;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,10 +23,12 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   private static final Duration HASH_TIMEOUT = Duration.ofMinutes(30);
 
   private final Connection connection;
+  private final LogReader log;
 
   /// @param name the cluster's name in error messages
   public GrpcCluster(String name, Endpoints endpoints) {
     this.connection = new Connection(name, endpoints);
+    this.log = new LogReader(connection, fromIndex -> LogReader.request(fromIndex, CALL_TIMEOUT));
   }
 
   @Override
@@ -53,17 +51,7 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
 
   @Override
   public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
-    ReadLogRequest request = ReadLogRequest.newBuilder().setFromIndex(fromIndex).build();
-    for (int i = 0; i < connection.addressCount(); i++) {
-      ReadLogResponse log =
-          call(member ->
-              LogGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT).read(request));
-      if (!LogResponses.isReleased(fromIndex, log)) {
-        return Optional.of(log);
-      }
-      connection.close();
-    }
-    return Optional.empty();
+    return Optional.of(log.read(fromIndex)).filter(read -> !LogReader.isReleased(fromIndex, read));
   }
 
   @Override
@@ -72,22 +60,13 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
       // `HashKV` reads local state. This linearizable call ensures that the member has applied the
       // revision.
       var _ = describe(member);
-      try {
-        return Optional.of(
-            MaintenanceGrpc.newBlockingStub(member)
-                .withInterceptors(FreshHash.interceptor())
-                .withDeadlineAfter(HASH_TIMEOUT)
-                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build()));
-      } catch (StatusRuntimeException failed) {
-        if (WireError.COMPACTED.text().equals(failed.getStatus().getDescription())) {
-          return Optional.empty();
-        }
-        throw failed;
-      }
+      return MemberCall.freshHash(revision, HASH_TIMEOUT)
+          .emptyIf(failed -> Failures.is(failed, WireError.COMPACTED))
+          .on(member);
     });
   }
 
-  <T> T call(Connection.Calls<T> calls) throws IOException {
+  <T> T call(MemberCall<T> calls) throws IOException {
     return connection.callAnyMember(calls);
   }
 

@@ -1,0 +1,79 @@
+package io.coxswain.client;
+
+import io.coxswain.api.backup.LogGrpc;
+import io.coxswain.api.backup.ReadLogRequest;
+import io.coxswain.api.backup.ReadLogResponse;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/// Reads the Raft log from a member that still has the requested entries. It stays with that
+/// member, because a new connection costs a TLS handshake and a login. A read returns a response
+/// that [#isReleased] only if no reachable member has the entries.
+public final class LogReader implements AutoCloseable {
+  /// After this many reads from the leader, the reader looks for a follower again.
+  private static final int READS_AT_LEADER_MAX = 200;
+
+  private final Connection connection;
+  private final LongFunction<MemberCall<ReadLogResponse>> requests;
+  private int readsAtLeader;
+
+  /// @param requests creates the [#request] for an index, and may reject its response
+  public LogReader(Connection connection, LongFunction<MemberCall<ReadLogResponse>> requests) {
+    this.connection = connection;
+    this.requests = requests;
+  }
+
+  /// @param fromIndex the first index to read, or 0 to get only the cluster's position
+  public static MemberCall<ReadLogResponse> request(long fromIndex, Duration timeout) {
+    ReadLogRequest request = ReadLogRequest.newBuilder().setFromIndex(fromIndex).build();
+    return MemberCall.of(LogGrpc.getReadMethod(), request, timeout);
+  }
+
+  /// Tries one member at a time, so that a slow link between sites carries the entries once.
+  public synchronized ReadLogResponse read(long fromIndex) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      ReadLogResponse response = connection.callAnyMember(requests.apply(fromIndex));
+      if (!isReleased(fromIndex, response)) {
+        return response;
+      }
+      connection.close();
+      if (attempt >= connection.addressCount()) {
+        return response;
+      }
+    }
+  }
+
+  /// Uses the leader only if no follower can serve the read.
+  ///
+  /// @throws StatusRuntimeException if no member responds
+  public synchronized ReadLogResponse readPreferringFollower(long fromIndex) throws IOException {
+    MemberCall<ReadLogResponse> request = requests.apply(fromIndex);
+    Optional<ReadLogResponse> usable =
+        connection
+            .tryCurrentMember(request)
+            .filter(response -> !isReleased(fromIndex, response))
+            .filter(response -> !response.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX);
+    if (usable.isPresent()) {
+      return usable.get();
+    }
+    readsAtLeader = 0;
+    return connection.selectMember(
+        request,
+        response -> (isReleased(fromIndex, response) ? 2 : 0) + (response.getLeads() ? 1 : 0));
+  }
+
+  /// Whether the member has applied the requested entry and then discarded it.
+  public static boolean isReleased(long fromIndex, ReadLogResponse response) {
+    return fromIndex > 0
+        && fromIndex <= response.getAppliedIndex()
+        && response.getEntriesCount() == 0;
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}
