@@ -4,10 +4,8 @@ import com.google.common.base.Throwables;
 import io.coxswain.api.error.WireError;
 import io.coxswain.client.Failures;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.HttpURLConnection;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 
 /// Converts exceptions into messages that tell the user what to do.
@@ -46,15 +44,14 @@ public final class Explanations {
   }
 
   private static String ofMember(StatusRuntimeException call) {
-    String description = Objects.requireNonNullElse(call.getStatus().getDescription(), "");
     String causeMessage = Failures.describe(Throwables.getRootCause(call));
-    if (description.equals(WireError.USER_EMPTY.text())) {
+    if (Failures.is(call, WireError.USER_EMPTY)) {
       return "authentication is required: add --user NAME:PASSWORD, or --cert and --key";
     }
-    if (description.equals(WireError.PERMISSION_DENIED.text())) {
+    if (Failures.is(call, WireError.PERMISSION_DENIED)) {
       return "permission denied: this command requires a user with the root role";
     }
-    if (call.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+    if (Failures.isUnimplemented(call)) {
       return "the server does not implement this request: it is etcd or an older version of"
           + " Coxswain";
     }

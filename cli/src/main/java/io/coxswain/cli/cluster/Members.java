@@ -1,18 +1,17 @@
 package io.coxswain.cli.cluster;
 
-import io.coxswain.api.admin.AdminGrpc;
-import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.client.ClientCredentials;
+import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
 import io.coxswain.client.Failures;
+import io.coxswain.client.MemberCall;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -37,7 +36,7 @@ public final class Members implements AutoCloseable {
 
   private final ClientCredentials credentials;
   private final @Nullable String serverName;
-  private final Map<URI, ManagedChannel> channels = new ConcurrentHashMap<>();
+  private final Map<URI, Connection> connections = new ConcurrentHashMap<>();
   private final AtomicBoolean firstRequestSent = new AtomicBoolean();
 
   /// A member's client address.
@@ -54,11 +53,6 @@ public final class Members implements AutoCloseable {
     }
   }
 
-  /// One or more RPCs to a member. Each RPC must set its own deadline.
-  public interface Question<T> {
-    T send(Channel member) throws IOException;
-  }
-
   /// @param serverName the name to verify in the members' certificates, or null for each URL's host
   Members(ClientCredentials credentials, @Nullable String serverName) {
     this.credentials = credentials;
@@ -70,18 +64,13 @@ public final class Members implements AutoCloseable {
   }
 
   public List<Reply<DescribeResponse>> describe(List<Address> addresses) {
-    return read(
-        addresses,
-        member ->
-            AdminGrpc.newBlockingStub(member)
-                .withDeadlineAfter(DESCRIBE_TIMEOUT)
-                .describe(DescribeRequest.getDefaultInstance()));
+    return read(addresses, MemberCall.describe(DESCRIBE_TIMEOUT));
   }
 
   /// Sends a request without side effects to all members. If the first requests of this process
   /// time out and no member responds, it retries once: their deadline includes loading gRPC, which
   /// can use all of it on a busy machine.
-  public <T> List<Reply<T>> read(List<Address> addresses, Question<T> request) {
+  public <T> List<Reply<T>> read(List<Address> addresses, MemberCall<T> request) {
     boolean first = !firstRequestSent.getAndSet(true);
     List<Reply<T>> replies = send(addresses, request);
     boolean timedOut =
@@ -92,7 +81,7 @@ public final class Members implements AutoCloseable {
 
   /// Sends the request to all members in parallel, and returns the replies in the order of
   /// `addresses`.
-  public <T> List<Reply<T>> send(List<Address> addresses, Question<T> request) {
+  public <T> List<Reply<T>> send(List<Address> addresses, MemberCall<T> request) {
     List<CompletableFuture<Reply<T>>> pending =
         addresses.stream()
             .map(one ->
@@ -102,35 +91,29 @@ public final class Members implements AutoCloseable {
     return pending.stream().map(CompletableFuture::join).toList();
   }
 
-  public <T> Reply<T> send(Address address, Question<T> request) {
+  public <T> Reply<T> send(Address address, MemberCall<T> request) {
     if (address.url().isEmpty()) {
       return Reply.failed(address.member(), address.unavailableReason());
     }
     URI url = address.url().get();
     LastCall last = new LastCall();
     try {
-      T response = request.send(ClientInterceptors.intercept(channel(url), last));
+      Channel member = connections.computeIfAbsent(url, this::connect).channel();
+      T response = request.on(ClientInterceptors.intercept(member, last));
       return new Reply<>(address.member(), Optional.of(response), "", last.certificateExpiry());
     } catch (IOException | StatusRuntimeException failed) {
-      Optional.ofNullable(channels.remove(url)).ifPresent(ManagedChannel::shutdownNow);
+      Optional.ofNullable(connections.remove(url)).ifPresent(Connection::close);
       return Reply.failed(address.member(), Explanations.of(failed));
     }
   }
 
-  private synchronized ManagedChannel channel(URI url) throws IOException {
-    ManagedChannel channel = channels.get(url);
-    if (channel == null) {
-      List<ManagedChannel> all = new Endpoints(List.of(url), credentials, serverName).connect();
-      channel = all.removeFirst();
-      all.forEach(ManagedChannel::shutdownNow);
-      channels.put(url, channel);
-    }
-    return channel;
+  private Connection connect(URI url) {
+    return new Connection(url.toString(), new Endpoints(List.of(url), credentials, serverName));
   }
 
   @Override
   public void close() {
-    channels.values().forEach(ManagedChannel::shutdownNow);
+    connections.values().forEach(Connection::close);
   }
 
   /// Captures the last call, whose TLS session has the member's certificate.

@@ -5,6 +5,7 @@ import io.coxswain.api.admin.RaftRole;
 import io.coxswain.cli.cluster.Cluster;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
+import io.coxswain.client.MemberCall;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class Questions {
   /// keep load off the leader. Learners and members without a leader, which may be partitioned,
   /// come last.
   static <T> T sendToAnyMember(
-      Cluster cluster, List<Members.Address> addresses, Members.Question<T> request) {
+      Cluster cluster, List<Members.Address> addresses, MemberCall<T> request) {
     List<Reply<DescribeResponse>> described = cluster.members().describe(addresses);
     List<Members.Address> candidates =
         addresses.stream()

@@ -13,18 +13,21 @@ import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
 import io.coxswain.cli.report.LimitsReport;
-import io.grpc.Channel;
+import io.coxswain.client.Failures;
+import io.coxswain.client.MemberCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /// Reads and changes the tenants of a cluster.
 final class TenantRequests {
   private static final Duration DEADLINE = Duration.ofSeconds(15);
+  private static final MemberCall<ListTenantsResponse> LIST =
+      MemberCall.of(
+          AdminGrpc.getListTenantsMethod(), ListTenantsRequest.getDefaultInstance(), DEADLINE);
 
   /// These errors are not retried, because every other member would return the same.
   private static final Set<Status.Code> REJECTIONS =
@@ -43,12 +46,7 @@ final class TenantRequests {
 
   /// Lists the tenants with a linearizable read, which needs a quorum.
   LimitsReport report() {
-    List<Reply<ListTenantsResponse>> replies =
-        cluster
-            .members()
-            .read(
-                addresses,
-                member -> admin(member).listTenants(ListTenantsRequest.getDefaultInstance()));
+    List<Reply<ListTenantsResponse>> replies = cluster.members().read(addresses, LIST);
     if (replies.stream().allMatch(reply -> reply.response().isEmpty())) {
       throw Reply.noResponseError(cluster.title(), Reply.describeFailures(replies));
     }
@@ -58,50 +56,38 @@ final class TenantRequests {
   /// Lists the tenants with a serializable read, which needs no quorum. It tolerates members whose
   /// release has no tenants.
   LimitsReport localReport() {
-    return LimitsReport.of(cluster.members().read(addresses, TenantRequests::listLocally));
-  }
-
-  private static ListTenantsResponse listLocally(Channel member) {
-    try {
-      return admin(member)
-          .withDeadlineAfter(Members.DESCRIBE_TIMEOUT)
-          .listTenants(ListTenantsRequest.newBuilder().setSerializable(true).build());
-    } catch (StatusRuntimeException failed) {
-      if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        return ListTenantsResponse.getDefaultInstance();
-      }
-      throw failed;
-    }
+    ListTenantsRequest request = ListTenantsRequest.newBuilder().setSerializable(true).build();
+    var list =
+        MemberCall.of(AdminGrpc.getListTenantsMethod(), request, Members.DESCRIBE_TIMEOUT)
+            .emptyIf(Failures::isUnimplemented);
+    ListTenantsResponse none = ListTenantsResponse.getDefaultInstance();
+    return LimitsReport.of(cluster.members().read(addresses, one -> list.on(one).orElse(none)));
   }
 
   Optional<Tenant> find(String name) {
-    return callAnyMember(admin -> admin.listTenants(ListTenantsRequest.getDefaultInstance()))
-        .getTenantsList()
-        .stream()
+    return callAnyMember(LIST).getTenantsList().stream()
         .map(TenantStatus::getTenant)
         .filter(tenant -> tenant.getName().equals(name))
         .findFirst();
   }
 
   void put(Tenant tenant) {
-    var _ =
-        callAnyMember(
-            admin -> admin.putTenant(PutTenantRequest.newBuilder().setTenant(tenant).build()));
+    PutTenantRequest request = PutTenantRequest.newBuilder().setTenant(tenant).build();
+    var _ = callAnyMember(MemberCall.of(AdminGrpc.getPutTenantMethod(), request, DEADLINE));
   }
 
   void delete(String name) {
-    var _ =
-        callAnyMember(
-            admin -> admin.deleteTenant(DeleteTenantRequest.newBuilder().setName(name).build()));
+    DeleteTenantRequest request = DeleteTenantRequest.newBuilder().setName(name).build();
+    var _ = callAnyMember(MemberCall.of(AdminGrpc.getDeleteTenantMethod(), request, DEADLINE));
   }
 
-  private <T> T callAnyMember(Function<AdminGrpc.AdminBlockingStub, T> request) {
+  private <T> T callAnyMember(MemberCall<T> request) {
     return Questions.sendToAnyMember(
         cluster,
         addresses,
         member -> {
           try {
-            return request.apply(admin(member));
+            return request.on(member);
           } catch (StatusRuntimeException failed) {
             if (REJECTIONS.contains(failed.getStatus().getCode())) {
               throw new UserError("the limits were not changed: %s", Explanations.of(failed));
@@ -109,9 +95,5 @@ final class TenantRequests {
             throw failed;
           }
         });
-  }
-
-  private static AdminGrpc.AdminBlockingStub admin(Channel member) {
-    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(DEADLINE);
   }
 }

@@ -1,14 +1,14 @@
 package io.coxswain.cli.report;
 
 import io.coxswain.api.admin.AdminGrpc;
-import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.DescribeTimingHistoryRequest;
 import io.coxswain.api.admin.DescribeTimingHistoryResponse;
 import io.coxswain.cli.cluster.Members;
+import io.coxswain.client.Failures;
+import io.coxswain.client.MemberCall;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,22 +22,13 @@ public record MemberHistory(
     Instant receivedAt) {
 
   /// Fetches a member's status and timing history.
-  public static MemberHistory fetch(Channel member) {
-    DescribeResponse described = admin(member).describe(DescribeRequest.getDefaultInstance());
-    try {
-      DescribeTimingHistoryResponse history =
-          admin(member).describeTimingHistory(DescribeTimingHistoryRequest.getDefaultInstance());
-      return new MemberHistory(described, Optional.of(history), Instant.now());
-    } catch (StatusRuntimeException failed) {
-      if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw failed;
-      }
-      return new MemberHistory(described, Optional.empty(), Instant.now());
-    }
-  }
-
-  private static AdminGrpc.AdminBlockingStub admin(Channel member) {
-    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(Members.DESCRIBE_TIMEOUT);
+  public static MemberHistory fetch(Channel member) throws IOException {
+    DescribeResponse described = MemberCall.describe(Members.DESCRIBE_TIMEOUT).on(member);
+    DescribeTimingHistoryRequest request = DescribeTimingHistoryRequest.getDefaultInstance();
+    var history =
+        MemberCall.of(AdminGrpc.getDescribeTimingHistoryMethod(), request, Members.DESCRIBE_TIMEOUT)
+            .emptyIf(Failures::isUnimplemented);
+    return new MemberHistory(described, history.on(member), Instant.now());
   }
 
   DescribeTimingHistoryResponse historyOrEmpty() {

@@ -1,13 +1,12 @@
 package io.coxswain.tools.command;
 
-import io.coxswain.api.admin.AdminGrpc;
-import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.Timing;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.text.SafeText;
 import io.coxswain.client.Connection;
+import io.coxswain.client.MemberCall;
 import io.coxswain.diagnosis.Findings;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,18 +65,7 @@ final class DiagnoseCommand implements Callable<Integer> {
   /// Returns the response of the first member that responds.
   private DescribeResponse describe() throws IOException {
     try (Connection connection = new Connection("the cluster", cluster.endpoints())) {
-      for (int tried = 1; ; tried++) {
-        try {
-          return connection.call(member ->
-              AdminGrpc.newBlockingStub(member)
-                  .withDeadlineAfter(CALL_TIMEOUT)
-                  .describe(DescribeRequest.getDefaultInstance()));
-        } catch (IOException failed) {
-          if (tried == cluster.urls.size()) {
-            throw failed;
-          }
-        }
-      }
+      return connection.callAnyMember(MemberCall.describe(CALL_TIMEOUT));
     }
   }
 

@@ -1,14 +1,12 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.api.admin.AdminGrpc;
-import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.Identity;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
 import io.coxswain.client.Failures;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
+import io.coxswain.client.MemberCall;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -48,13 +46,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
     int exitCode = 0;
     for (URI url : cluster.urls) {
       try (Connection connection = connect(url)) {
-        Identity member =
-            connection
-                .call(channel ->
-                    AdminGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(DESCRIBE_TIMEOUT)
-                        .describe(DescribeRequest.getDefaultInstance()))
-                .getIdentity();
+        Identity member = connection.call(MemberCall.describe(DESCRIBE_TIMEOUT)).getIdentity();
         System.out.printf(
             "%s: member %s, version %s, supports level %d, the cluster is at level %d%n",
             url,
@@ -73,18 +65,13 @@ final class FeatureLevelCommand implements Callable<Integer> {
   private int raise() throws IOException {
     URI url = cluster.urls.getFirst();
     try (Connection connection = connect(url)) {
-      int level =
-          connection
-              .call(channel ->
-                  AdminGrpc.newBlockingStub(channel)
-                      .withDeadlineAfter(RAISE_TIMEOUT)
-                      .raiseFeatureLevel(RaiseFeatureLevelRequest.getDefaultInstance()))
-              .getLevel();
+      RaiseFeatureLevelRequest request = RaiseFeatureLevelRequest.getDefaultInstance();
+      var call = MemberCall.of(AdminGrpc.getRaiseFeatureLevelMethod(), request, RAISE_TIMEOUT);
+      int level = connection.call(call).getLevel();
       System.out.printf("The cluster is at feature level %d.%n", level);
       return 0;
     } catch (IOException failed) {
-      if (failed.getCause() instanceof StatusRuntimeException refused
-          && refused.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+      if (Failures.isUnimplemented(failed)) {
         return Commands.fail(
             "cannot raise the feature level: the member at %s supports only level 1; upgrade every member first"
                 .formatted(url));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AlarmRequest.AlarmAction;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.AuthStatusRequest;
@@ -22,9 +23,9 @@ import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
 import io.coxswain.api.header.ReadProbe;
 import io.coxswain.client.Connection;
-import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
+import io.coxswain.client.Failures;
+import io.coxswain.client.MemberCall;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -44,47 +45,36 @@ public record Remote(Connection connection) {
   /// Returns the member's status after a linearizable read, so that this and later calls to the
   /// member reflect all earlier writes.
   public StatusResponse status() throws IOException {
-    var _ = send(ReadProbe.REQUEST);
-    return connection.call(
-        member -> maintenance(member).status(StatusRequest.getDefaultInstance()));
+    var _ = call(KVGrpc.getRangeMethod(), ReadProbe.REQUEST);
+    return call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
   }
 
   /// Reads a range with linearizable freshness. An importing cluster rejects linearizable ranges,
   /// so this sends a read probe and then a serializable range.
   RangeResponse range(RangeRequest.Builder request) throws IOException {
-    var _ = send(ReadProbe.REQUEST);
-    return send(request.setSerializable(true).build());
+    var _ = call(KVGrpc.getRangeMethod(), ReadProbe.REQUEST);
+    return call(KVGrpc.getRangeMethod(), request.setSerializable(true).build());
   }
 
-  private RangeResponse send(RangeRequest request) throws IOException {
-    return connection.call(
-        member -> KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT).range(request));
-  }
-
-  private static MaintenanceGrpc.MaintenanceBlockingStub maintenance(Channel member) {
-    return MaintenanceGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
+  /// Sends one request, without a retry.
+  <Q, R> R call(MethodDescriptor<Q, R> method, Q request) throws IOException {
+    return connection.call(MemberCall.of(method, request, CALL_TIMEOUT));
   }
 
   List<AlarmMember> alarms() throws IOException {
-    return connection
-        .call(member -> maintenance(member).alarm(AlarmRequest.getDefaultInstance()))
+    return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
         .getAlarmsList();
   }
 
   /// Raises or disarms etcd's CORRUPT alarm, which blocks all changes to keys and leases.
   void setFenced(long id, boolean raised) throws IOException {
-    var _ =
-        connection.call(member ->
-            maintenance(member)
-                .alarm(
-                    AlarmRequest.newBuilder()
-                        .setAlarm(AlarmType.CORRUPT)
-                        .setMemberID(id)
-                        .setAction(
-                            raised
-                                ? AlarmRequest.AlarmAction.ACTIVATE
-                                : AlarmRequest.AlarmAction.DEACTIVATE)
-                        .build()));
+    AlarmRequest alarm =
+        AlarmRequest.newBuilder()
+            .setAlarm(AlarmType.CORRUPT)
+            .setMemberID(id)
+            .setAction(raised ? AlarmAction.ACTIVATE : AlarmAction.DEACTIVATE)
+            .build();
+    var _ = call(MaintenanceGrpc.getAlarmMethod(), alarm);
   }
 
   boolean isFenced(long id) throws IOException {
@@ -92,11 +82,7 @@ public record Remote(Connection connection) {
   }
 
   Set<Long> leases() throws IOException {
-    return connection
-        .call(member ->
-            LeaseGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_TIMEOUT)
-                .leaseLeases(LeaseLeasesRequest.getDefaultInstance()))
+    return call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
         .getLeasesList()
         .stream()
         .map(LeaseStatus::getID)
@@ -105,33 +91,18 @@ public record Remote(Connection connection) {
 
   /// Returns the lease's granted TTL, or 0 if the lease does not exist.
   long grantedSeconds(long lease) throws IOException {
-    return connection
-        .call(member ->
-            LeaseGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_TIMEOUT)
-                .leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(lease).build()))
-        .getGrantedTTL();
+    LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+    return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getGrantedTTL();
   }
 
   /// Returns the auth status, whose revision changes with every user, role and password change.
   /// Empty for etcd 3.4, which lacks the RPC.
   Optional<AuthStatusResponse> authStatus() throws IOException {
-    return connection.call(member -> {
-      try {
-        return Optional.of(
-            AuthGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_TIMEOUT)
-                .authStatus(AuthStatusRequest.getDefaultInstance())
-                .toBuilder()
-                .clearHeader()
-                .build());
-      } catch (StatusRuntimeException failed) {
-        if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-          return Optional.<AuthStatusResponse>empty();
-        }
-        throw failed;
-      }
-    });
+    AuthStatusRequest request = AuthStatusRequest.getDefaultInstance();
+    var read = MemberCall.of(AuthGrpc.getAuthStatusMethod(), request, CALL_TIMEOUT);
+    return connection
+        .call(read.emptyIf(Failures::isUnimplemented))
+        .map(status -> status.toBuilder().clearHeader().build());
   }
 
   /// Starts a `HashKV` of all keys. The deadline comes from the caller's gRPC context.
@@ -160,24 +131,11 @@ public record Remote(Connection connection) {
   }
 
   private boolean isCompacted(long revision) throws IOException {
-    return connection.call(member -> {
-      try {
-        var _ =
-            KVGrpc.newBlockingStub(member)
-                .withDeadlineAfter(CALL_TIMEOUT)
-                .range(
-                    RangeRequest.newBuilder()
-                        .setKey(ZERO)
-                        .setRevision(revision)
-                        .setSerializable(true)
-                        .build());
-        return false;
-      } catch (StatusRuntimeException failed) {
-        if (WireError.COMPACTED.text().equals(failed.getStatus().getDescription())) {
-          return true;
-        }
-        throw failed;
-      }
-    });
+    RangeRequest request =
+        RangeRequest.newBuilder().setKey(ZERO).setRevision(revision).setSerializable(true).build();
+    var read = MemberCall.of(KVGrpc.getRangeMethod(), request, CALL_TIMEOUT);
+    return connection
+        .call(read.emptyIf(failed -> Failures.is(failed, WireError.COMPACTED)))
+        .isEmpty();
   }
 }

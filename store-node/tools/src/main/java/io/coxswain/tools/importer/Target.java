@@ -65,11 +65,6 @@ public final class Target {
   }
 
   private ImportResponse send(ImportRequest.Builder request) throws IOException {
-    return remote
-        .connection()
-        .call(member ->
-            ImportGrpc.newBlockingStub(member)
-                .withDeadlineAfter(Remote.CALL_TIMEOUT)
-                .apply(request.build()));
+    return remote.call(ImportGrpc.getApplyMethod(), request.build());
   }
 }
