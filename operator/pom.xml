@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.coxswain</groupId>
       <artifactId>coxswain-crds</artifactId>
     </dependency>
     <dependency>

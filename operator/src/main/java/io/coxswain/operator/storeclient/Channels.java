@@ -1,13 +1,12 @@
 package io.coxswain.operator.storeclient;
 
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +59,7 @@ final class Channels implements AutoCloseable {
   }
 
   private ManagedChannel connect(Endpoint endpoint) {
-    return newBuilder(endpoint)
+    return NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port(), credentials(endpoint))
         // Always connect to members directly, even if the process has a proxy configured.
         .proxyDetector(_ -> null)
         .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
@@ -72,18 +71,11 @@ final class Channels implements AutoCloseable {
         .build();
   }
 
-  private static NettyChannelBuilder newBuilder(Endpoint endpoint) {
-    NettyChannelBuilder channel = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
-    if (endpoint.identity().isEmpty()) {
-      return channel.usePlaintext();
-    }
+  private static ChannelCredentials credentials(Endpoint endpoint) {
     try {
-      MemberTls.Managers managers = MemberTls.of(endpoint.identity().get());
-      return channel.sslContext(
-          GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
-              .keyManager(managers.key())
-              .trustManager(managers.trust())
-              .build());
+      return endpoint.identity().isEmpty()
+          ? InsecureChannelCredentials.create()
+          : endpoint.identity().get().credentials().grpcTls();
     } catch (IOException unusable) {
       throw Status.UNAVAILABLE
           .withDescription(unusable.getMessage())

@@ -16,15 +16,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.security.GeneralSecurityException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /// Calls a member with JSON over HTTP/1.1, on a new connection each time. A member that has reached
 /// its memory limit for client connections rejects new gRPC connections, but still serves these
@@ -81,15 +77,7 @@ final class JsonFallback {
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY);
     if (member.identity().isPresent()) {
-      MemberTls.Managers managers = MemberTls.of(member.identity().get());
-      try {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(
-            new KeyManager[] {managers.key()}, new TrustManager[] {managers.trust()}, null);
-        http.sslContext(context);
-      } catch (GeneralSecurityException impossible) {
-        throw new IOException(impossible);
-      }
+      http.sslContext(member.identity().get().credentials().sslContext());
     }
     return http.build();
   }

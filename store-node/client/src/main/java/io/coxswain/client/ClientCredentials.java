@@ -1,6 +1,11 @@
 package io.coxswain.client;
 
 import io.coxswain.certificates.Pem;
+import io.grpc.ChannelCredentials;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettySslContextChannelCredentials;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +27,16 @@ public final class ClientCredentials {
 
   private final String origin;
   private final Entries entries;
+  private final @Nullable String serverName;
 
   private interface Entries {
     Optional<String> read(String name) throws IOException;
   }
 
-  private ClientCredentials(String origin, Entries entries) {
+  private ClientCredentials(String origin, Entries entries, @Nullable String serverName) {
     this.origin = origin;
     this.entries = entries;
+    this.serverName = serverName;
   }
 
   /// Credentials from the files in a directory, which are read again on every use.
@@ -38,12 +45,20 @@ public final class ClientCredentials {
   public static ClientCredentials fromDirectory(@Nullable Path directory) {
     return new ClientCredentials(
         String.valueOf(directory),
-        name -> directory == null ? Optional.empty() : readFile(directory, name));
+        name -> directory == null ? Optional.empty() : readFile(directory, name),
+        null);
   }
 
   /// @param origin describes the source in error messages
   public static ClientCredentials of(String origin, Map<String, String> entries) {
-    return new ClientCredentials(origin, name -> Optional.ofNullable(entries.get(name)));
+    return new ClientCredentials(origin, name -> Optional.ofNullable(entries.get(name)), null);
+  }
+
+  /// Credentials in PEM that accept only a certificate for `serverName`, whichever address is dialled.
+  public static ClientCredentials forServer(
+      String serverName, String ca, String certificate, String key) {
+    var pem = of(serverName, Map.of(CA_CERTIFICATE, ca, CERTIFICATE, certificate, KEY, key));
+    return new ClientCredentials("the identity for " + serverName, pem.entries, serverName);
   }
 
   private static Optional<String> readFile(Path directory, String name) throws IOException {
@@ -61,19 +76,30 @@ public final class ClientCredentials {
   }
 
   /// The trust manager for `ca.crt`, or empty to use the JDK's default CAs.
-  Optional<TrustManager> trustManager() throws IOException {
+  private Optional<TrustManager> trustManager() throws IOException {
     Optional<String> text = read(CA_CERTIFICATE);
     return text.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Pem(CA_CERTIFICATE, text.get()).trustManager());
+        : Optional.of(new Pem(CA_CERTIFICATE, text.get()).trustManager())
+            .map(ca -> serverName == null ? ca : new ServerNameVerifier(ca, serverName));
   }
 
-  Optional<KeyManager> keyManager() throws IOException {
+  private Optional<KeyManager> keyManager() throws IOException {
     Optional<String> text = read(CERTIFICATE);
     return text.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Pem(CERTIFICATE, text.get()).keyManager(new Pem(KEY, read(KEY).orElse(""))));
+  }
+
+  /// Creates the TLS settings of a gRPC channel.
+  public ChannelCredentials grpcTls() throws IOException {
+    // Use the JDK's provider. gRPC prefers BoringSSL, which rejects P-521 and Ed25519 server keys.
+    SslContextBuilder tls =
+        GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
+    trustManager().ifPresent(tls::trustManager);
+    keyManager().ifPresent(tls::keyManager);
+    return NettySslContextChannelCredentials.create(tls.build());
   }
 
   /// Creates a TLS context for an HTTPS client or server.

@@ -4,11 +4,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.NettySslContextChannelCredentials;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -74,14 +70,8 @@ public record Endpoints(
   }
 
   private ChannelCredentials channelCredentials(URI url) throws IOException {
-    if (!url.getScheme().equals("https")) {
-      return InsecureChannelCredentials.create();
-    }
-    // Use the JDK's provider. gRPC prefers BoringSSL, which rejects P-521 and Ed25519 server keys.
-    SslContextBuilder tls =
-        GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
-    credentials.trustManager().ifPresent(tls::trustManager);
-    credentials.keyManager().ifPresent(tls::keyManager);
-    return NettySslContextChannelCredentials.create(tls.build());
+    return url.getScheme().equals("https")
+        ? credentials.grpcTls()
+        : InsecureChannelCredentials.create();
   }
 }
