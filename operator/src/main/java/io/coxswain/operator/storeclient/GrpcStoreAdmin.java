@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Implements [StoreAdmin] over gRPC. It uses etcd's KV service for linearizable reads, etcd's Auth
@@ -59,13 +60,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<MemberReport> describe(Endpoint member) {
-    return attempt(() ->
-        Wire.report(
-            call(
-                member,
-                deadlines.query(),
-                AdminGrpc.getDescribeMethod(),
-                DescribeRequest.getDefaultInstance())));
+    var request = DescribeRequest.getDefaultInstance();
+    return query(member, AdminGrpc.getDescribeMethod(), request, Wire::report);
   }
 
   @Override
@@ -94,12 +90,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<ReadCoordinationResponse> readSites(Endpoint member) {
-    return attempt(() ->
-        call(
-            member,
-            deadlines.query(),
-            AdminGrpc.getReadCoordinationMethod(),
-            ReadCoordinationRequest.getDefaultInstance()));
+    var request = ReadCoordinationRequest.getDefaultInstance();
+    return query(member, AdminGrpc.getReadCoordinationMethod(), request, response -> response);
   }
 
   @Override
@@ -109,9 +101,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
             .setExpectedVersion(changed.version())
             .setContent(changed.content().toByteString())
             .build();
-    return attempt(() ->
-        call(member, deadlines.change(), AdminGrpc.getUpdateCoordinationMethod(), request)
-            .getVersion());
+    return attempt(
+        () -> update(member, AdminGrpc.getUpdateCoordinationMethod(), request).getVersion());
   }
 
   @Override
@@ -129,84 +120,53 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public Answer<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
+    var request = Wire.request(expectedMembershipIndex, change);
     return attempt(() ->
         Wire.membership(
-            call(
-                    leader,
-                    deadlines.change(),
-                    AdminGrpc.getChangeMembershipMethod(),
-                    Wire.request(expectedMembershipIndex, change))
-                .getMembership()));
+            update(leader, AdminGrpc.getChangeMembershipMethod(), request).getMembership()));
   }
 
   @Override
   public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
+    var request = TransferLeadershipRequest.newBuilder().setTargetId(target.value()).build();
     return attempt(() ->
         new MemberId(
-            call(
-                    leader,
-                    deadlines.change(),
-                    AdminGrpc.getTransferLeadershipMethod(),
-                    TransferLeadershipRequest.newBuilder().setTargetId(target.value()).build())
-                .getLeaderId()));
+            update(leader, AdminGrpc.getTransferLeadershipMethod(), request).getLeaderId()));
   }
 
   @Override
   public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
     return attempt(() -> {
-      call(
-          leader,
-          deadlines.change(),
-          AdminGrpc.getSetTimingPolicyMethod(),
-          TuningWire.request(policy));
+      update(leader, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.request(policy));
       return policy;
     });
   }
 
   @Override
   public Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
-    return attempt(() ->
-        call(
-                member,
-                deadlines.change(),
-                AdminGrpc.getSetTimingMethod(),
-                Wire.request(expectedEpoch, timing))
-            .getTiming()
-            .getEpoch());
+    var request = Wire.request(expectedEpoch, timing);
+    return attempt(
+        () -> update(member, AdminGrpc.getSetTimingMethod(), request).getTiming().getEpoch());
   }
 
   @Override
   public Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
+    var request = Wire.request(settings);
     return attempt(() ->
-        Wire.settings(
-            call(
-                    member,
-                    deadlines.change(),
-                    AdminGrpc.getConfigureSpaceMethod(),
-                    Wire.request(settings))
-                .getSettings()));
+        Wire.settings(update(member, AdminGrpc.getConfigureSpaceMethod(), request).getSettings()));
   }
 
   @Override
   public Answer<Integer> raiseFeatureLevel(Endpoint member, int level) {
-    return attempt(() ->
-        call(
-                member,
-                deadlines.change(),
-                AdminGrpc.getRaiseFeatureLevelMethod(),
-                RaiseFeatureLevelRequest.newBuilder().setLevel(level).build())
-            .getLevel());
+    var request = RaiseFeatureLevelRequest.newBuilder().setLevel(level).build();
+    return attempt(
+        () -> update(member, AdminGrpc.getRaiseFeatureLevelMethod(), request).getLevel());
   }
 
   @Override
   public Answer<AuthState> describeAuth(Endpoint member) {
-    return attempt(() ->
-        AuthWire.state(
-            call(
-                member,
-                deadlines.query(),
-                AdminGrpc.getDescribeAuthMethod(),
-                DescribeAuthRequest.getDefaultInstance())));
+    var request = DescribeAuthRequest.getDefaultInstance();
+    return query(member, AdminGrpc.getDescribeAuthMethod(), request, AuthWire::state);
   }
 
   @Override
@@ -228,13 +188,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<List<Tenant>> listTenants(Endpoint member) {
-    return attempt(() ->
-        TenantWire.tenants(
-            call(
-                member,
-                deadlines.query(),
-                AdminGrpc.getListTenantsMethod(),
-                ListTenantsRequest.getDefaultInstance())));
+    var request = ListTenantsRequest.getDefaultInstance();
+    return query(member, AdminGrpc.getListTenantsMethod(), request, TenantWire::tenants);
   }
 
   @Override
@@ -242,15 +197,10 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     return attempt(() -> {
       switch (change) {
         case TenantChange.Put(Tenant tenant) ->
-            call(
-                member,
-                deadlines.change(),
-                AdminGrpc.getPutTenantMethod(),
-                TenantWire.request(tenant));
+            update(member, AdminGrpc.getPutTenantMethod(), TenantWire.request(tenant));
         case TenantChange.Delete(String name) ->
-            call(
+            update(
                 member,
-                deadlines.change(),
                 AdminGrpc.getDeleteTenantMethod(),
                 DeleteTenantRequest.newBuilder().setName(name).build());
       }
@@ -272,6 +222,16 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public void close() {
     channels.close();
+  }
+
+  private <Q extends Message, R extends Message, T> Answer<T> query(
+      Endpoint member, MethodDescriptor<Q, R> method, Q request, Function<R, T> convert) {
+    return attempt(() -> convert.apply(call(member, deadlines.query(), method, request)));
+  }
+
+  private <Q extends Message, R extends Message> R update(
+      Endpoint member, MethodDescriptor<Q, R> method, Q request) {
+    return call(member, deadlines.change(), method, request);
   }
 
   /// Makes a gRPC call, and retries it once through [JsonFallback] if the member closes the
