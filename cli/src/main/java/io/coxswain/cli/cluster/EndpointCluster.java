@@ -4,6 +4,7 @@ import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.cli.cluster.Members.Address;
 import io.coxswain.client.ClientCredentials;
+import io.coxswain.client.report.SiteLayout;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Comparator;
@@ -88,7 +89,7 @@ public final class EndpointCluster implements Cluster {
         .stream()
         .map(member ->
             new Address(
-                nameOf(member),
+                SiteLayout.nameOf(member),
                 reached.getOrDefault(member.getID(), advertisedUrl(member)),
                 "it has not advertised a client URL, so it is a tie-breaker or has never started"))
         .sorted(Comparator.comparing(Address::member))
@@ -97,11 +98,6 @@ public final class EndpointCluster implements Cluster {
 
   private static Optional<URI> advertisedUrl(Member member) {
     return member.getClientURLsList().stream().flatMap(url -> parse(url).stream()).findFirst();
-  }
-
-  /// Returns the member's name, or its hex ID if it has never started.
-  public static String nameOf(Member member) {
-    return member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
   }
 
   @Override

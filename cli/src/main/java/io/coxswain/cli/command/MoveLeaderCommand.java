@@ -6,11 +6,11 @@ import io.coxswain.api.admin.RaftRole;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.cli.cluster.Cluster;
-import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
+import io.coxswain.client.report.SiteLayout;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import java.time.Duration;
 import java.util.Comparator;
@@ -70,7 +70,7 @@ final class MoveLeaderCommand extends Subcommand {
                 new UserError(
                     "no reachable member is the leader. Run the status command to see why."));
     List<Member> members = leader.response().orElseThrow().getMembership().getMembersList();
-    List<String> names = members.stream().map(EndpointCluster::nameOf).toList();
+    List<String> names = members.stream().map(SiteLayout::nameOf).toList();
     TransferLeadershipRequest.Builder request = TransferLeadershipRequest.newBuilder();
     if (to != null) {
       Requests.requireMember(cluster.title(), names, to);

@@ -1,5 +1,6 @@
 package io.coxswain.cli.report;
 
+import io.coxswain.client.report.Problem;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -91,15 +92,4 @@ public record ClusterReport(
   /// @param tasks the unfinished StoreTasks
   public record Operator(
       String reason, String message, @Nullable String operation, List<String> tasks) {}
-
-  /// @param culprit the affected member or link, or empty for the whole cluster
-  /// @param done the action taken so far; may be empty
-  public record Problem(
-      String reason,
-      String culprit,
-      boolean harmful,
-      @Nullable String since,
-      String evidence,
-      String done,
-      String remedy) {}
 }

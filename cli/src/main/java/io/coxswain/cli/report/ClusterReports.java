@@ -5,6 +5,7 @@ import io.coxswain.api.admin.PeerProgress;
 import io.coxswain.api.admin.RaftStatus;
 import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.client.report.Problem;
 import io.coxswain.crd.v1alpha1.BackupStatus;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
@@ -29,14 +30,13 @@ public final class ClusterReports {
   public static ClusterReport of(Facts facts) {
     List<ClusterReport.Member> members = MemberRows.of(facts);
     Boolean available = available(facts).orElse(null);
-    List<ClusterReport.Problem> problems = Problems.of(facts, members, available);
+    List<Problem> problems = Problems.of(facts, members, available);
     Optional<DescribeResponse> freshest = facts.freshestResponse();
     return new ClusterReport(
         facts.title(),
         facts.now().truncatedTo(ChronoUnit.SECONDS).toString(),
         available,
-        Boolean.TRUE.equals(available)
-            && problems.stream().noneMatch(ClusterReport.Problem::harmful),
+        Boolean.TRUE.equals(available) && problems.stream().noneMatch(Problem::harmful),
         freshest
             .map(member -> Long.toHexString(member.getIdentity().getClusterId()))
             .orElse(facts.status().clusterId()),

@@ -1,6 +1,6 @@
 package io.coxswain.cli.report;
 
-import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.client.report.Problem;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.operator.assess.PlaintextExposure;
 import java.util.Optional;

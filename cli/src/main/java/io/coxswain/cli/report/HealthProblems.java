@@ -2,10 +2,9 @@ package io.coxswain.cli.report;
 
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.cli.report.ClusterReport.Member;
-import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.client.report.Problem;
 import io.coxswain.operator.storeclient.HealthFindings;
 import io.coxswain.operator.storeclient.MemberHealth;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,7 +21,7 @@ final class HealthProblems {
             members.stream()
                 .noneMatch(one -> one.silence() != null && isUnreachable(finding, one.name())))
         .map(finding ->
-            problem(finding.toBuilder().setHarmful(!isPlanned(facts, members, finding)).build()))
+            Problem.of(finding.toBuilder().setHarmful(!isPlanned(facts, members, finding)).build()))
         .toList();
   }
 
@@ -32,18 +31,6 @@ final class HealthProblems {
         .filter(finding -> isUnreachable(finding, member))
         .map(finding -> "; " + finding.getEvidence())
         .collect(Collectors.joining());
-  }
-
-  static Problem problem(Finding finding) {
-    long since = finding.getSinceUnixMillis();
-    return new Problem(
-        finding.getCause(),
-        finding.getCulprit(),
-        finding.getHarmful(),
-        since == 0 ? null : Instant.ofEpochSecond(since / 1000).toString(),
-        finding.getEvidence(),
-        finding.getAction(),
-        finding.getRemedy());
   }
 
   private static boolean isUnreachable(Finding finding, String member) {

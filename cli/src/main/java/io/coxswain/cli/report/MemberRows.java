@@ -4,9 +4,8 @@ import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.MembershipStatus;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.api.telemetry.Telemetry;
-import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.Reply;
-import io.coxswain.client.SiteLayout;
+import io.coxswain.client.report.SiteLayout;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -59,7 +58,7 @@ final class MemberRows {
         .filter(status -> Long.toHexString(member.getID()).equals(status.memberId()))
         .map(MemberStatus::name)
         .findFirst()
-        .orElseGet(() -> EndpointCluster.nameOf(member));
+        .orElseGet(() -> SiteLayout.nameOf(member));
   }
 
   private ClusterReport.Member row(String name) {

@@ -7,9 +7,9 @@ import io.coxswain.api.admin.ProgressState;
 import io.coxswain.api.admin.RaftRole;
 import io.coxswain.api.admin.RaftStatus;
 import io.coxswain.api.telemetry.Finding;
-import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
+import io.coxswain.client.report.SiteLayout;
 import io.coxswain.operator.storeclient.HealthFindings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ final class OlderMembers {
         .flatMap(peer ->
             first.getMembership().getMembersList().stream()
                 .filter(member -> member.getID() == peer.getMemberId()))
-        .map(EndpointCluster::nameOf)
+        .map(SiteLayout::nameOf)
         .map(name ->
             finding(
                 HealthFindings.REPLICATION_STALLED,

@@ -2,9 +2,8 @@ package io.coxswain.cli.report;
 
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.AlarmType;
-import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.cli.report.ClusterReport.Member;
-import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.client.report.Problem;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
@@ -187,12 +186,7 @@ final class Problems {
   private void addFindings() {
     Optional<DescribeResponse> freshest = facts.freshestResponse();
     if (freshest.isPresent()) {
-      Assessment assessment = freshest.get().getAssessment();
-      Stream.concat(
-              assessment.getFindingsList().stream(), assessment.getFurtherFindingsList().stream())
-          .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
-          .map(HealthProblems::problem)
-          .forEach(this::addUnlessListed);
+      Problem.allOf(freshest.get().getAssessment()).forEach(this::addUnlessListed);
       return;
     }
     Stream.ofNullable(facts.status().timing())

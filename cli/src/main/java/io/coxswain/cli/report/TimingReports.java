@@ -7,13 +7,13 @@ import io.coxswain.api.admin.TimingEpoch;
 import io.coxswain.api.admin.TimingSample;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.TimingProposal;
-import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
 import io.coxswain.cli.report.TimingReport.Epoch;
 import io.coxswain.cli.report.TimingReport.Point;
 import io.coxswain.cli.report.TimingReport.Series;
 import io.coxswain.cli.report.TimingReport.Timeouts;
+import io.coxswain.client.report.SiteLayout;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -248,7 +248,7 @@ public final class TimingReports {
   private String name(long id) {
     return freshest.getMembership().getMembersList().stream()
         .filter(member -> member.getID() == id)
-        .map(EndpointCluster::nameOf)
+        .map(SiteLayout::nameOf)
         .findFirst()
         .orElseGet(() -> Long.toHexString(id));
   }

@@ -1,8 +1,8 @@
 package io.coxswain.cli.screen;
 
 import io.coxswain.cli.report.SitesReport;
-import io.coxswain.cli.report.SitesReport.Site;
 import io.coxswain.cli.screen.Style.Tone;
+import io.coxswain.client.report.SiteSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +17,7 @@ final class SiteTable {
         new ArrayList<>(List.of("SITE", "ROLE", "MEMBERS", "WRITES/S", "IF LEADER"));
     report.sites().forEach(to -> headings.add("to " + to.name()));
     Table table = new Table(headings);
-    for (Site site : report.sites()) {
+    for (SiteSummary site : report.sites()) {
       List<String> cells =
           new ArrayList<>(
               List.of(
@@ -34,7 +34,7 @@ final class SiteTable {
     return "\n" + table.renderToFit(style, List.of("MEMBERS", "WRITES/S"));
   }
 
-  private static String roundTrip(Site from, Site to) {
+  private static String roundTrip(SiteSummary from, SiteSummary to) {
     return Optional.ofNullable(from.roundTripMillis().get(to.name()))
         .map(Units::millis)
         .orElse(from.equals(to) ? "·" : "?");

@@ -2,6 +2,7 @@ package io.coxswain.cli.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.client.report.Problem;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
@@ -50,7 +51,7 @@ class ExposureTest {
             List.of());
     assertThat(Problems.of(facts, List.of(), null))
         .filteredOn(problem -> problem.reason().equals("ExposedWithoutTls"))
-        .extracting(ClusterReport.Problem::harmful)
+        .extracting(Problem::harmful)
         .isEqualTo(Stream.ofNullable(harmful).toList());
   }
 }

@@ -8,6 +8,7 @@ import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.report.ClusterReport;
 import io.coxswain.cli.report.ClusterReports;
 import io.coxswain.cli.report.Facts;
+import io.coxswain.client.report.Problem;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
@@ -74,7 +75,7 @@ class StatusScreenTest {
         RESOURCE.replace("\"True\", reason: BackupCurrent", "\"False\", reason: BackupFailing");
 
     assertThat(report(members.replies(), failing).problems())
-        .extracting(ClusterReport.Problem::remedy)
+        .extracting(Problem::remedy)
         .containsExactly("See kubectl -n shop logs deployment/config-backup.");
   }
 
@@ -191,8 +192,8 @@ class StatusScreenTest {
 
     assertThat(report(members.replies(), joining).healthy()).isTrue();
     assertThat(report(members.replies(), joining.replace("11:59:50", "11:50:00")).problems())
-        .filteredOn(ClusterReport.Problem::harmful)
-        .extracting(ClusterReport.Problem::reason)
+        .filteredOn(Problem::harmful)
+        .extracting(Problem::reason)
         .containsExactly("MemberSilent", "VolumesPending");
   }
 
@@ -213,9 +214,7 @@ class StatusScreenTest {
     ClusterReport report = report(members.replies());
 
     assertThat(report.available()).isTrue();
-    assertThat(report.problems())
-        .extracting(ClusterReport.Problem::reason)
-        .containsExactly("NotReachedFromHere");
+    assertThat(report.problems()).extracting(Problem::reason).containsExactly("NotReachedFromHere");
     assertThat(report.members().getFirst().name()).isEqualTo("config-1");
   }
 

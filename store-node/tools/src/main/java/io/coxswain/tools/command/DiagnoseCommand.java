@@ -7,7 +7,7 @@ import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.text.SafeText;
 import io.coxswain.client.Connection;
 import io.coxswain.client.MemberCall;
-import io.coxswain.diagnosis.Findings;
+import io.coxswain.client.report.Problem;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,11 +51,11 @@ final class DiagnoseCommand implements Callable<Integer> {
     SiteReport.lines(member).forEach(line -> System.out.println(printable(line)));
     System.out.printf(
         "findings: %d%s%n",
-        Findings.of(assessment).size(),
+        Problem.allOf(assessment).size(),
         assessment.getComplete()
             ? ""
             : "; incomplete, because there is no leader or a voter has not reported");
-    Findings.of(assessment).forEach(DiagnoseCommand::print);
+    Problem.allOf(assessment).forEach(DiagnoseCommand::print);
     return assessment.getComplete()
             && assessment.getFindingsList().stream().noneMatch(Finding::getHarmful)
         ? 0
@@ -74,15 +74,15 @@ final class DiagnoseCommand implements Callable<Integer> {
     return SafeText.line(text, TEXT_CHARS_MAX);
   }
 
-  private static void print(Finding finding) {
+  private static void print(Problem problem) {
     System.out.printf(
         "%n%s (%s): %s, since %s%n  evidence: %s%n  action:   %s%n  remedy:   %s%n",
-        finding.getCause(),
-        finding.getHarmful() ? "harmful" : "informational",
-        printable(finding.getCulprit()),
-        Instant.ofEpochSecond(finding.getSinceUnixMillis() / 1000),
-        printable(finding.getEvidence()),
-        printable(finding.getAction()),
-        printable(finding.getRemedy()));
+        problem.reason(),
+        problem.harmful() ? "harmful" : "informational",
+        printable(problem.culprit()),
+        problem.since() == null ? Instant.EPOCH : problem.since(),
+        printable(problem.evidence()),
+        printable(problem.done()),
+        printable(problem.remedy()));
   }
 }

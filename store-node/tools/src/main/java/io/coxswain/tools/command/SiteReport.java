@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.api.site.Placement;
-import io.coxswain.api.site.SiteMeasurement;
-import io.coxswain.client.SiteLayout;
+import io.coxswain.client.report.SiteLayout;
+import io.coxswain.client.report.SiteSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,9 +41,7 @@ final class SiteReport {
                   .formatted(
                       site.isEmpty() ? "no --site" : site,
                       members.stream().map(this::describe).sorted().collect(joining(", "))));
-          placement.getSitesList().stream()
-              .filter(measured -> measured.getName().equals(site))
-              .forEach(measured -> lines.addAll(describe(measured)));
+          lines.addAll(describe(SiteSummary.of(site, layout, placement)));
         });
     if (!placement.getTarget().isEmpty()) {
       lines.add(
@@ -63,25 +61,28 @@ final class SiteReport {
       case TIE_BREAKER -> notes.add("tie-breaker");
       case FULL, UNRECOGNIZED -> {}
     }
-    String name = member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+    String name = SiteLayout.nameOf(member);
     return notes.isEmpty() ? name : "%s (%s)".formatted(name, String.join(", ", notes));
   }
 
-  private static List<String> describe(SiteMeasurement site) {
-    if (site.getDistancesCount() == 0) {
+  private static List<String> describe(SiteSummary site) {
+    if (site.writesPerSecond() == null) {
+      return List.of();
+    }
+    if (site.roundTripMillis().isEmpty()) {
       return List.of("    no connection to the other sites");
     }
     String distances =
-        site.getDistancesList().stream()
-            .map(to -> "%s %d ms".formatted(to.getSite(), Math.round(to.getRoundTripMillis())))
+        site.roundTripMillis().entrySet().stream()
+            .map(to -> "%s %d ms".formatted(to.getKey(), Math.round(to.getValue())))
             .collect(joining(", "));
     String expected =
-        site.hasExpectedWriteMillis()
+        site.expectedWriteMillis() != null
             ? "with the leader here, the cluster's writes take %d ms"
-                .formatted(Math.round(site.getExpectedWriteMillis()))
+                .formatted(Math.round(site.expectedWriteMillis()))
             : "not a candidate for the leader";
     return List.of(
         "    round trips: " + distances,
-        String.format(Locale.ROOT, "    %.1f writes/s; %s", site.getWritesPerSecond(), expected));
+        String.format(Locale.ROOT, "    %.1f writes/s; %s", site.writesPerSecond(), expected));
   }
 }

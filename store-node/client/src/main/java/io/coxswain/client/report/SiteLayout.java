@@ -1,4 +1,4 @@
-package io.coxswain.client;
+package io.coxswain.client.report;
 
 import io.coxswain.api.admin.MembershipStatus;
 import io.coxswain.api.etcd.Member;
@@ -9,8 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The sites of the members in a member list.
+/// The names and sites of the members in a member list.
 public record SiteLayout(MembershipStatus membership) {
+  /// Returns the member's name, or its hex ID if it has never started.
+  public static String nameOf(Member member) {
+    return member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+  }
+
   /// The default instance if the member has no site, or has not published it yet.
   public Site siteOf(long memberId) {
     return membership.getSitesList().stream()
