@@ -100,6 +100,7 @@ public final class Connection implements AutoCloseable {
   /// rank. Rank 0 ends the search, so that an unresponsive member does not delay it.
   ///
   /// @throws StatusRuntimeException the first member's failure, if none responds
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
   <T> T selectMember(MemberCall<T> read, ToIntFunction<T> rank) throws IOException {
     close();
     List<ManagedChannel> members = endpoints.connect();

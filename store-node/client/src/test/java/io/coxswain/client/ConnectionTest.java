@@ -3,6 +3,8 @@ package io.coxswain.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.google.protobuf.ByteString;
+import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
@@ -15,9 +17,14 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// One URL whose host name has three addresses in the test's `hosts` file, as a headless Service has. Only the last member runs.
 class ConnectionTest {
@@ -65,6 +72,33 @@ class ConnectionTest {
     assertThat(connection.callAnyMember(this::leader)).isEqualTo(3);
 
     assertThat(calls).isEqualTo(4);
+  }
+
+  @Test
+  void aPlainCallIsNotRepeated() {
+    assertThatIOException().isThrownBy(() -> connection.call(this::leader));
+    assertThat(calls).isEqualTo(1);
+  }
+
+  /// The first response lacks the entry, the second is the leader's, and the third is a follower's.
+  @ParameterizedTest
+  @CsvSource({"false, 2", "true, 3"})
+  void theLogReaderStaysWithAMemberThatHasTheEntries(boolean preferFollower, long expected)
+      throws IOException {
+    Map<Channel, Integer> members = new ConcurrentHashMap<>();
+    AtomicInteger count = new AtomicInteger();
+    MemberCall<ReadLogResponse> request =
+        channel -> {
+          int id = members.computeIfAbsent(channel, _ -> count.incrementAndGet());
+          var response = ReadLogResponse.newBuilder().setAppliedIndex(id).setLeads(id == 2);
+          return (id == 1 ? response : response.addEntries(ByteString.EMPTY)).build();
+        };
+    LogReader log = new LogReader(connection, _ -> request);
+
+    for (int i = 0; i < 2; i++) {
+      ReadLogResponse response = preferFollower ? log.readPreferringFollower(1) : log.read(1);
+      assertThat(response.getAppliedIndex()).isEqualTo(expected);
+    }
   }
 
   @Test
