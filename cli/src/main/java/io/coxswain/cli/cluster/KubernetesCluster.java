@@ -158,26 +158,27 @@ public final class KubernetesCluster implements Cluster {
     return members;
   }
 
-  /// Resolves the credentials. A username without a password selects that user's Secret. Otherwise
-  /// the given credentials are merged over the first readable one of `secrets`.
+  /// Merges the given credentials over a Secret: that of a user who is given without a password,
+  /// or else the first readable one of `secrets`.
   public Map<String, String> credentials(List<String> secrets) {
     String user = givenCredentials.get(ClientCredentials.USERNAME);
+    Map<String, String> credentials = new HashMap<>(givenCredentials);
     if (user != null && !givenCredentials.containsKey(ClientCredentials.PASSWORD)) {
-      return secret(names.userSecret(user))
+      // The Secret has the generated username, which differs from the name in the spec.
+      credentials.remove(ClientCredentials.USERNAME);
+      secret(names.userSecret(user))
           .orElseThrow(() ->
               new UserError(
                   "the Secret %s does not exist, or you lack permission to read it. For a user that"
                       + " is not in spec.auth.users, use --user NAME:PASSWORD.",
-                  names.userSecret(user)));
-    }
-    Map<String, String> credentials = new HashMap<>();
-    if (resource().getSpec().tls() != null || !hasOnlyPlaintext()) {
+                  names.userSecret(user)))
+          .forEach(credentials::putIfAbsent);
+    } else if (resource().getSpec().tls() != null || !hasOnlyPlaintext()) {
       secrets.stream()
           .flatMap(name -> secret(name).stream())
           .findFirst()
-          .ifPresent(credentials::putAll);
+          .ifPresent(secret -> secret.forEach(credentials::putIfAbsent));
     }
-    credentials.putAll(givenCredentials);
     return credentials;
   }
 

@@ -330,6 +330,26 @@ class KubernetesCommandsIT {
         .doesNotExist();
   }
 
+  @ParameterizedTest
+  @CsvSource({"--user=app, app-1:generated", "--user=app:given, app:given"})
+  void certificateFlagsOverrideTheSecretOfAUser(String user, String login) throws IOException {
+    cluster.requireTls();
+    cluster.secret(
+        "config-user-app", Map.of("ca.crt", "other", "username", "app-1", "password", "generated"));
+    members.writeCertificateOf("app", directory);
+    String flags = user + " --cacert=@/ca.crt --cert=@/tls.crt --key=@/tls.key";
+    Path script = directory.resolve("script");
+    Files.writeString(script, "echo $ETCDCTL_USER:$ETCDCTL_PASSWORD > $0.log");
+
+    assertThat(cli.run(arguments("status -o json " + flags)).ok()).contains("presented by config-");
+    cli.run(arguments("connect config " + flags + " -- sh @/script")).ok();
+    assertThat(directory.resolve("script.log")).hasContent(login);
+  }
+
+  private String[] arguments(String line) {
+    return line.replace("@", directory.toString()).split(" ");
+  }
+
   @Test
   void connectGivesEtcdctlMoreTimeUnlessItHasTheFlag() throws IOException {
     Path etcdctl = directory.resolve("etcdctl");
