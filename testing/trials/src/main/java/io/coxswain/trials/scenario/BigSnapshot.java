@@ -2,10 +2,8 @@ package io.coxswain.trials.scenario;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.PutRequest;
-import io.coxswain.harness.HarnessFailure;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Poller;
-import io.coxswain.trials.Report;
 import io.coxswain.trials.Workplace;
 import io.coxswain.trials.faults.Members;
 import io.coxswain.trials.workload.LatencyLoad;
@@ -14,19 +12,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import picocli.CommandLine.Option;
 
 /// What other clients' writes cost while a member that is behind is sent a large state.
 ///
 /// ```
 /// testing/trials/big-snapshot [--megabytes 1024] [--rate 0] [--clients 8] [--seconds 20]
 /// ```
-public final class BigSnapshot {
+public final class BigSnapshot extends Trial {
   private static final int VALUE_BYTES = 64 << 10;
   private static final int FILLERS = 16;
   private static final int SMALL_BYTES = 256;
@@ -40,25 +38,27 @@ public final class BigSnapshot {
           "--quota-backend-bytes=-1",
           "--log-level=info");
 
-  private BigSnapshot() {}
+  @Option(names = "--megabytes")
+  long megabytes = 1024;
 
-  public static void main(String[] arguments) throws Exception {
-    Options options =
-        new Options(
-            arguments, Map.of("megabytes", "1024", "rate", "0", "clients", "8", "seconds", "20"));
-    Report report = new Report();
-    try {
-      run(options, report);
-    } catch (HarnessFailure failed) {
-      report.say("FAILED: " + failed.getMessage());
-      System.exit(1);
-    }
-  }
+  @Option(names = "--rate")
+  long rate = 0;
 
-  private static void run(Options options, Report report) throws Exception {
+  @Option(names = "--clients")
+  int clients = 8;
+
+  @Option(names = "--seconds")
+  long baselineSeconds = 20;
+
+  @Override
+  void run() throws Exception {
+    requireAtLeast("--megabytes", megabytes, 1);
+    requireAtLeast("--rate", rate, 0);
+    requireAtLeast("--clients", clients, 1);
+    requireAtLeast("--seconds", baselineSeconds, 1);
     Path home = Workplace.fresh();
     List<String> flags = new ArrayList<>(FLAGS);
-    flags.add("--snapshot-bytes-per-second=" + options.number("rate", 0));
+    flags.add("--snapshot-bytes-per-second=" + rate);
     try (Members members =
         new Members(new Members.Plan(3, flags, Optional.empty()), name -> home.resolve(name))) {
       members.startAll();
@@ -67,18 +67,15 @@ public final class BigSnapshot {
       MemberProcess behind =
           members.all().stream().filter(member -> !member.equals(leader)).findFirst().orElseThrow();
       behind.kill();
-      long megabytes = options.number("megabytes", 1);
       fill(leader, megabytes);
       report.say("%d MiB are written, and %s was away".formatted(megabytes, behind.name()));
-      compare(leader, behind, options, report);
+      compare(leader, behind);
     }
   }
 
-  private static void compare(
-      MemberProcess leader, MemberProcess behind, Options options, Report report) throws Exception {
-    int clients = (int) options.number("clients", 1);
+  private void compare(MemberProcess leader, MemberProcess behind) throws Exception {
     LatencyLoad before = new LatencyLoad(leader.clientPort(), clients, SMALL_BYTES);
-    TimeUnit.SECONDS.sleep(options.number("seconds", 1));
+    TimeUnit.SECONDS.sleep(baselineSeconds);
     LatencyLoad.Result without = before.end();
     report.say("before:            " + without);
 
@@ -95,7 +92,7 @@ public final class BigSnapshot {
             .formatted(
                 behind.name(),
                 seconds,
-                options.number("megabytes", 1) / seconds,
+                megabytes / seconds,
                 with.p50Millis() / without.p50Millis(),
                 with.p99Millis() / without.p99Millis(),
                 with.perSecond() / without.perSecond()));

@@ -1,6 +1,5 @@
 package io.coxswain.trials.scenario;
 
-import io.coxswain.harness.HarnessFailure;
 import io.coxswain.harness.Programs;
 import io.coxswain.history.KvHistory;
 import io.coxswain.history.LeaseHistory;
@@ -28,10 +27,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import picocli.CommandLine.Option;
 
 /// Members under everything at once: killed, paused, starved, cut off, slowed down, with slow and broken disks and
 /// jumping clocks, replaced, while clients write and read.
@@ -39,7 +38,7 @@ import java.util.random.RandomGeneratorFactory;
 /// ```
 /// testing/trials/chaos [--minutes 3] [--members 3] [--seed S] [--only FAULT]
 /// ```
-public final class Chaos {
+public final class Chaos extends Trial {
   private static final Clients.Load LOAD = new Clients.Load("key/", 8, 4, 5);
   private static final int WATCHERS = 3;
   private static final int PASSERS_BY = 4;
@@ -56,35 +55,30 @@ public final class Chaos {
           "--strict-reconfig-check=false",
           "--log-level=warn");
 
-  private Chaos() {}
+  @Option(names = "--minutes")
+  long minutes = 3;
 
-  public static void main(String[] arguments) throws Exception {
-    Options options =
-        new Options(
-            arguments,
-            Map.of(
-                "minutes", "3",
-                "members", "3",
-                "seed", Long.toString(System.nanoTime()),
-                "only", ""));
-    long seed = options.number("seed", Long.MIN_VALUE);
-    Duration time = Duration.ofMinutes(options.number("minutes", 1));
-    int size = (int) options.number("members", 3);
-    System.out.printf("chaos: %d members, %s, --seed %d%n", size, time, seed);
-    Report report = new Report();
-    try {
-      rage(size, time, seed, options.text("only"), report);
-      report.say("passed");
-    } catch (HarnessFailure failed) {
-      report.say(
-          "FAILED: %s%nAgain: testing/trials/chaos --members %d --minutes %d --seed %d"
-              .formatted(failed.getMessage(), size, time.toMinutes(), seed));
-      System.exit(1);
-    }
+  @Option(names = "--members")
+  int size = 3;
+
+  @Option(names = "--seed")
+  long seed = System.nanoTime();
+
+  @Option(names = "--only")
+  String only = "";
+
+  @Override
+  String advice() {
+    return "Again: testing/trials/chaos --members %d --minutes %d --seed %d"
+        .formatted(size, minutes, seed);
   }
 
-  private static void rage(int size, Duration time, long seed, String only, Report report)
-      throws Exception {
+  @Override
+  void run() throws Exception {
+    requireAtLeast("--minutes", minutes, 1);
+    requireAtLeast("--members", size, 3);
+    Duration time = Duration.ofMinutes(minutes);
+    System.out.printf("chaos: %d members, %s, --seed %d%n", size, time, seed);
     Path home = Workplace.fresh();
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     Optional<Path> library = library(report);

@@ -1,6 +1,5 @@
 package io.coxswain.trials.scenario;
 
-import io.coxswain.harness.HarnessFailure;
 import io.coxswain.trials.Report;
 import io.coxswain.trials.TrialFailed;
 import io.coxswain.trials.Workplace;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import picocli.CommandLine.Option;
 
 /// One thing after the other is wrong with the disks of real members, each for some seconds: what a member does
 /// then, what its clients are told, and how it goes on afterwards.
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// ```
 /// testing/trials/disks [--cases all|NAME[,NAME...]]
 /// ```
-public final class Disks {
+public final class Disks extends Trial {
   /// One story.
   interface Case {
     /// @param home an empty directory
@@ -35,21 +35,15 @@ public final class Disks {
               "slow-sync", new SlowSyncCase(),
               "read-only", new ReadOnlyCase()));
 
-  private Disks() {}
+  @Option(names = "--cases")
+  String cases = "all";
 
-  public static void main(String[] arguments) throws Exception {
-    Report report = new Report();
-    try {
-      Options options = new Options(arguments, Map.of("cases", "all"));
-      Path home = Workplace.fresh();
-      for (String name : chosen(options.text("cases"))) {
-        report.say(name);
-        Objects.requireNonNull(CASES.get(name)).run(home.resolve(name), report);
-      }
-      report.say("passed");
-    } catch (HarnessFailure failed) {
-      report.say("FAILED: " + failed.getMessage());
-      System.exit(1);
+  @Override
+  void run() throws Exception {
+    Path home = Workplace.fresh();
+    for (String name : chosen(cases)) {
+      report.say(name);
+      Objects.requireNonNull(CASES.get(name)).run(home.resolve(name), report);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.coxswain.trials.scenario;
 
-import io.coxswain.harness.HarnessFailure;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.history.KvHistory;
 import io.coxswain.history.kv.Event;
@@ -28,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import picocli.CommandLine.Option;
 
 /// All members lose their power at once, again and again, under load: whatever was acknowledged must be there
 /// afterwards, on every member. Each member has a file system of its own. Where there are several, every fifth time one
@@ -77,29 +77,32 @@ public final class PowerLoss {
   }
 
   public static void main(String[] arguments) throws Exception {
-    Options options =
-        new Options(
-            arguments,
-            Map.of(
-                "cycles", "100",
-                "members", "1",
-                "disk", "honest",
-                "seed", Long.toString(System.nanoTime())));
-    long seed = options.number("seed", Long.MIN_VALUE);
-    int cycles = (int) options.number("cycles", 1);
-    int size = (int) options.number("members", 1);
-    boolean lying = "lying".equals(options.text("disk"));
-    System.out.printf("power-loss: %d cycles, %d members, --seed %d%n", cycles, size, seed);
-    Report report = new Report();
-    try {
+    new Command().main(arguments);
+  }
+
+  private static final class Command extends Trial {
+    @Option(names = "--cycles")
+    int cycles = 100;
+
+    @Option(names = "--members")
+    int size = 1;
+
+    @Option(names = "--disk")
+    String disk = "honest";
+
+    @Option(names = "--seed")
+    long seed = System.nanoTime();
+
+    @Override
+    void run() throws Exception {
+      requireAtLeast("--cycles", cycles, 1);
+      requireAtLeast("--members", size, 1);
+      System.out.printf("power-loss: %d cycles, %d members, --seed %d%n", cycles, size, seed);
       RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
       Path home = Workplace.fresh();
-      Optional<Path> library = lying ? Optional.of(FaultPage.library()) : Optional.empty();
-      run(new Members.Plan(size, FLAGS, library), home, cycles, random, report);
-      report.say("passed");
-    } catch (HarnessFailure failed) {
-      report.say("FAILED: " + failed.getMessage());
-      System.exit(1);
+      Optional<Path> library =
+          disk.equals("lying") ? Optional.of(FaultPage.library()) : Optional.empty();
+      PowerLoss.run(new Members.Plan(size, FLAGS, library), home, cycles, random, report);
     }
   }
 

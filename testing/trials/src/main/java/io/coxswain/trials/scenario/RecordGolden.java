@@ -5,11 +5,9 @@ import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.MemberAddRequest;
 import io.coxswain.api.etcd.MemberRemoveRequest;
 import io.coxswain.harness.FreePorts;
-import io.coxswain.harness.HarnessFailure;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.Release;
-import io.coxswain.trials.Report;
 import io.coxswain.trials.TrialFailed;
 import io.coxswain.trials.Workplace;
 import io.coxswain.trials.versions.BackupAgent;
@@ -23,10 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.Option;
 
 /// Writes the golden files of a release with that release's binaries. `testing/golden/README.md` describes the files.
 public final class RecordGolden {
@@ -67,15 +65,18 @@ public final class RecordGolden {
   }
 
   public static void main(String[] arguments) throws Exception {
-    Report report = new Report();
-    try {
-      Options options = new Options(arguments, Map.of("release", Release.last().version()));
-      Release release = Release.of(options.text("release"));
+    new Command().main(arguments);
+  }
+
+  private static final class Command extends Trial {
+    @Option(names = "--release")
+    Optional<String> version = Optional.empty();
+
+    @Override
+    void run() throws Exception {
+      Release release = version.isPresent() ? Release.of(version.get()) : Release.last();
       record(release);
       report.say("wrote " + release.goldenFiles());
-    } catch (HarnessFailure failed) {
-      report.say("FAILED: " + failed.getMessage());
-      System.exit(1);
     }
   }
 

@@ -1,8 +1,6 @@
 package io.coxswain.trials.scenario;
 
 import io.coxswain.harness.Checkout;
-import io.coxswain.harness.HarnessFailure;
-import io.coxswain.trials.Report;
 import io.coxswain.trials.Workplace;
 import io.coxswain.trials.faults.MemoryLimit;
 import io.coxswain.trials.workload.LatencyLoad;
@@ -11,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Option;
 
 /// Clients without manners against three members with the memory of a pod: none may end, the leader has to stay, and all have to go on
 /// serving others. With `--beside` another store is treated alike in the same run, and a table compares them.
@@ -21,67 +19,65 @@ import java.util.Optional;
 /// testing/trials/rude [--minutes 10] [--mebibytes 768] [--times 10] [--values 20] [--crowd 30]
 ///     [--seed S] [--only CASE] [--beside ETCD]
 /// ```
-public final class Rude {
-  private Rude() {}
+public final class Rude extends Trial {
+  @Option(names = "--minutes")
+  long minutes = 10;
 
-  public static void main(String[] arguments) throws Exception {
-    Options options =
-        new Options(
-            arguments,
-            Map.of(
-                "minutes", "10",
-                "mebibytes", "768",
-                "times", "10",
-                "values", "20",
-                "crowd", "30",
-                "seed", Long.toString(System.nanoTime()),
-                "only", "",
-                "beside", ""));
-    Report report = new Report();
-    try {
-      run(options, report);
-      report.say("passed");
-    } catch (HarnessFailure failed) {
-      report.say("FAILED: " + failed.getMessage());
-      System.exit(1);
-    }
-  }
+  @Option(names = "--mebibytes")
+  long mebibytes = 768;
 
-  private static void run(Options options, Report report) throws Exception {
+  @Option(names = "--times")
+  long times = 10;
+
+  @Option(names = "--values")
+  int values = 20;
+
+  @Option(names = "--crowd")
+  int crowd = 30;
+
+  @Option(names = "--seed")
+  long seed = System.nanoTime();
+
+  @Option(names = "--only")
+  String only = "";
+
+  @Option(names = "--beside")
+  String beside = "";
+
+  @Override
+  void run() throws Exception {
+    requireAtLeast("--minutes", minutes, 0);
+    requireAtLeast("--mebibytes", mebibytes, 256);
+    requireAtLeast("--times", times, 0);
+    requireAtLeast("--values", values, 1);
+    requireAtLeast("--crowd", crowd, 1);
     Workplace.fresh();
-    List<RudeCase> cases = RudeCase.named(options.text("only"));
+    List<RudeCase> cases = RudeCase.named(only);
     report.say(
         "--seed %d, %d MiB for each member%s"
             .formatted(
-                options.number("seed", 0),
-                options.number("mebibytes", 256),
-                MemoryLimit.isEnforced() ? "" : ", to which nobody holds them"));
+                seed, mebibytes, MemoryLimit.isEnforced() ? "" : ", to which nobody holds them"));
     List<RudeRun.Row> rows = new ArrayList<>();
-    try (RudeRun ours = start("coxswain", Checkout.launcher(), options, report)) {
+    try (RudeRun ours = start("coxswain", Checkout.launcher())) {
       for (RudeCase each : cases) {
         rows.add(ours.playAlone(each));
       }
       ours.restart(); // the log is full of what was put last
-      ours.playTogether(
-          cases,
-          Duration.ofMinutes(options.number("minutes", 0)),
-          (options.number("times", 0) * options.number("mebibytes", 256)) << 20);
+      ours.playTogether(cases, Duration.ofMinutes(minutes), (times * mebibytes) << 20);
       ours.restart();
       ours.fillMemoryWithKeys();
     }
-    if (!options.text("beside").isEmpty()) {
-      try (RudeRun other = start("other", Path.of(options.text("beside")), options, report)) {
+    if (!beside.isEmpty()) {
+      try (RudeRun other = start("other", Path.of(beside))) {
         table(rows, other.playOneByOne(cases));
       }
     }
   }
 
-  private static RudeRun start(String label, Path program, Options options, Report report)
-      throws Exception {
-    RudeCase.Size size =
-        new RudeCase.Size((int) options.number("values", 1), (int) options.number("crowd", 1));
-    MemoryLimit limit = new MemoryLimit(program, options.number("mebibytes", 256));
-    return new RudeRun(label, limit, size, options.number("seed", 0), report);
+  private RudeRun start(String label, Path program) throws Exception {
+    RudeCase.Size size = new RudeCase.Size(values, crowd);
+    MemoryLimit limit = new MemoryLimit(program, mebibytes);
+    return new RudeRun(label, limit, size, seed, report);
   }
 
   private static void table(List<RudeRun.Row> ours, List<RudeRun.Row> others) {

@@ -1,21 +1,19 @@
 package io.coxswain.trials.scenario;
 
-import io.coxswain.harness.HarnessFailure;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Release;
-import io.coxswain.trials.Report;
 import io.coxswain.trials.Workplace;
 import io.coxswain.trials.versions.Build;
 import io.coxswain.trials.versions.ClusterFeatureLevel;
 import io.coxswain.trials.versions.MixedCluster;
 import io.coxswain.trials.versions.SampleData;
 import io.coxswain.trials.versions.UpgradeRun;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import picocli.CommandLine.Option;
 
 /// Upgrades a cluster of a release to this checkout. A release that allows a rollback is also
 /// rolled back, and bootstraps a cluster together with this checkout.
@@ -23,24 +21,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// ```
 /// testing/trials/upgrade [--from VERSION]
 /// ```
-public final class Upgrade {
-  private Upgrade() {}
+public final class Upgrade extends Trial {
+  @Option(names = "--from")
+  Optional<String> from = Optional.empty();
 
-  public static void main(String[] arguments) throws Exception {
-    Report report = new Report();
-    try {
-      Options options = new Options(arguments, Map.of("from", Release.last().version()));
-      run(Release.of(options.text("from")), report);
-      report.say("passed");
-    } catch (HarnessFailure | StatusRuntimeException failed) {
-      report.say(
-          "FAILED: %s%nThe data and logs are in %s"
-              .formatted(failed.getMessage(), Workplace.path()));
-      System.exit(1);
-    }
-  }
-
-  private static void run(Release release, Report report) throws IOException, InterruptedException {
+  @Override
+  void run() throws Exception {
+    Release release = from.isPresent() ? Release.of(from.get()) : Release.last();
     Build old = Build.of(release);
     Path home = Workplace.fresh();
     try (UpgradeRun run = new UpgradeRun(release, old, home.resolve("upgrade"), report)) {

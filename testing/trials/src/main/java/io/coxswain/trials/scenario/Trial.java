@@ -1,0 +1,47 @@
+package io.coxswain.trials.scenario;
+
+import io.coxswain.harness.HarnessFailure;
+import io.coxswain.trials.Report;
+import io.coxswain.trials.TrialFailed;
+import io.coxswain.trials.Workplace;
+import io.grpc.StatusRuntimeException;
+import picocli.CommandLine;
+
+/// The main class of a script. Picocli sets its `@Option` fields.
+@CommandLine.Command
+abstract class Trial {
+  final Report report = new Report();
+
+  abstract void run() throws Exception;
+
+  /// The line that follows the reason for a failure.
+  String advice() {
+    return "The data and logs are in " + Workplace.path();
+  }
+
+  /// The launcher calls this method on a new instance of the subclass.
+  public final void main(String[] arguments) throws Exception {
+    CommandLine command =
+        new CommandLine(this).setCommandName(getClass().getNestHost().getSimpleName());
+    try {
+      command.setOverwrittenOptionsAllowed(true).parseArgs(arguments);
+      run();
+      report.say("passed");
+    } catch (CommandLine.ParameterException invalid) {
+      System.err.printf("%s%n%s", invalid.getMessage(), command.getHelp().fullSynopsis());
+      System.exit(1);
+    } catch (HarnessFailure | StatusRuntimeException failed) {
+      report.say("FAILED: %s%n%s".formatted(failed.getMessage(), advice()));
+      if (failed instanceof StatusRuntimeException) {
+        failed.printStackTrace();
+      }
+      System.exit(1);
+    }
+  }
+
+  static void requireAtLeast(String option, long value, long min) {
+    if (value < min) {
+      throw new TrialFailed("%s %d is less than %d".formatted(option, value, min));
+    }
+  }
+}
