@@ -10,7 +10,7 @@ import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -83,11 +83,11 @@ class AuthOracleIT {
   /// Signed tokens say the same wherever they come from, so members of both kinds take each other's.
   @Test
   void signedTokensAreThoseOfEtcd() throws Exception {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("jwt", "EC", "jwt");
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("jwt"), "secp384r1", "jwt");
     String flag =
         "--auth-token=jwt,sign-method=ES384,pub-key=%s,priv-key=%s"
-            .formatted(authority.path("jwt.crt"), authority.path("jwt.key"));
+            .formatted(directory.resolve("jwt.crt"), directory.resolve("jwt.key"));
     try (Sides sides = new Sides(directory, flag, "--bcrypt-cost=4")) {
       for (String line : ROOT_AND_ANN) {
         RequestLines.ask(sides, line);

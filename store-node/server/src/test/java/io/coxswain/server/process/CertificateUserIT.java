@@ -16,12 +16,11 @@ import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.SingleMember;
 import io.coxswain.server.base.platform.SystemFiles;
 import io.coxswain.server.base.tls.PemFiles;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,24 +45,23 @@ class CertificateUserIT {
       PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
   @TempDir Path directory;
-  private TestAuthority authority;
   private int port;
 
   @Test
   void theCommonNameIsTheUserExceptOnEtcdsJsonPaths() throws Exception {
-    authority = new TestAuthority(directory, "ca");
-    authority.issue("server", "EC", "m1");
-    authority.issue("root", "RSA", "root");
-    authority.issue("unnamed", "RSA", "");
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("server"), "secp384r1", "m1");
+    authority.issue(directory.resolve("root"), "RSA2048", "root");
+    authority.issue(directory.resolve("unnamed"), "RSA2048", "");
     port = FreePorts.one();
     try (SingleMember _ =
         SingleMember.start(
             directory,
             "--listen-client-urls=https://127.0.0.1:" + port,
             "--advertise-client-urls=https://127.0.0.1:" + port,
-            "--cert-file=" + authority.path("server.crt"),
-            "--key-file=" + authority.path("server.key"),
-            "--trusted-ca-file=" + authority.path("ca.crt"),
+            "--cert-file=" + directory.resolve("server.crt"),
+            "--key-file=" + directory.resolve("server.key"),
+            "--trusted-ca-file=" + directory.resolve("ca.crt"),
             "--client-cert-auth")) {
       ManagedChannel root = connect("root");
       ManagedChannel unnamed = connect("unnamed");
@@ -116,9 +114,10 @@ class CertificateUserIT {
   private ManagedChannel connect(String name) throws IOException {
     ChannelCredentials credentials =
         TlsChannelCredentials.newBuilder()
-            .trustManager(new File(authority.path("ca.crt")))
+            .trustManager(directory.resolve("ca.crt").toFile())
             .keyManager(
-                new File(authority.path(name + ".crt")), new File(authority.path(name + ".key")))
+                directory.resolve(name + ".crt").toFile(),
+                directory.resolve(name + ".key").toFile())
             .build();
     return Grpc.newChannelBuilderForAddress("127.0.0.1", port, credentials).build();
   }
@@ -127,12 +126,13 @@ class CertificateUserIT {
     PemFiles pem = new PemFiles(new SystemFiles());
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
-    store.setCertificateEntry("ca", pem.certificates(authority.path("ca.crt")).getFirst());
+    store.setCertificateEntry(
+        "ca", pem.certificates(directory.resolve("ca.crt").toString()).getFirst());
     store.setKeyEntry(
         "root",
-        pem.key(authority.path(name + ".key")),
+        pem.key(directory.resolve(name + ".key").toString()),
         new char[0],
-        pem.certificates(authority.path(name + ".crt")).toArray(new Certificate[0]));
+        pem.certificates(directory.resolve(name + ".crt").toString()).toArray(new Certificate[0]));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, new char[0]);
     TrustManagerFactory trust =

@@ -36,7 +36,7 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -48,7 +48,6 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -72,7 +71,7 @@ class SecurityAdvisoriesIT {
   private static final long FOREIGN_LEASE = 7;
 
   private static final List<ManagedChannel> channels = new ArrayList<>();
-  private static TestAuthority authority;
+  @TempDir static Path directory;
   private static SingleMember member;
   private static int http;
   private static int metrics;
@@ -83,12 +82,14 @@ class SecurityAdvisoriesIT {
   private static Channel ann;
 
   @BeforeAll
-  static void start(@TempDir Path directory) throws Exception {
-    authority = new TestAuthority(directory, "ca");
-    authority.issue("server", "EC", "m1");
-    authority.issue("client", "RSA", "");
-    authority.issue("root", "RSA", "root");
-    authority.revoke("gone.crl", authority.issue("lost", "RSA", "root"));
+  static void start() throws Exception {
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("server"), "secp384r1", "m1");
+    authority.issue(directory.resolve("client"), "RSA2048", "");
+    authority.issue(directory.resolve("root"), "RSA2048", "root");
+    authority.revoke(
+        directory.resolve("gone.crl"),
+        authority.issue(directory.resolve("lost"), "RSA2048", "root"));
     int[] ports = IntStream.generate(FreePorts::one).limit(4).toArray();
     grpc = ports[0];
     http = ports[1];
@@ -105,13 +106,13 @@ class SecurityAdvisoriesIT {
             "--listen-peer-urls=https://127.0.0.1:" + peers,
             "--initial-advertise-peer-urls=https://127.0.0.1:" + peers,
             "--initial-cluster=default=https://127.0.0.1:" + peers,
-            "--cert-file=" + authority.path("server.crt"),
-            "--key-file=" + authority.path("server.key"),
-            "--peer-cert-file=" + authority.path("server.crt"),
-            "--peer-key-file=" + authority.path("server.key"),
-            "--peer-trusted-ca-file=" + authority.path("ca.crt"),
-            "--trusted-ca-file=" + authority.path("ca.crt"),
-            "--client-crl-file=" + authority.path("gone.crl"));
+            "--cert-file=" + directory.resolve("server.crt"),
+            "--key-file=" + directory.resolve("server.key"),
+            "--peer-cert-file=" + directory.resolve("server.crt"),
+            "--peer-key-file=" + directory.resolve("server.key"),
+            "--peer-trusted-ca-file=" + directory.resolve("ca.crt"),
+            "--trusted-ca-file=" + directory.resolve("ca.crt"),
+            "--client-crl-file=" + directory.resolve("gone.crl"));
     nobody = connect("client");
     AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(nobody);
     for (String name : List.of("root", "ann")) {
@@ -155,10 +156,10 @@ class SecurityAdvisoriesIT {
                 "127.0.0.1",
                 grpc,
                 TlsChannelCredentials.newBuilder()
-                    .trustManager(new File(authority.path("ca.crt")))
+                    .trustManager(directory.resolve("ca.crt").toFile())
                     .keyManager(
-                        new File(authority.path(certificate + ".crt")),
-                        new File(authority.path(certificate + ".key")))
+                        directory.resolve(certificate + ".crt").toFile(),
+                        directory.resolve(certificate + ".key").toFile())
                     .build())
             .build();
     channels.add(channel);

@@ -11,7 +11,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.certificates.Pem;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.SingleMember;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -19,7 +19,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -53,7 +52,6 @@ class TlsMemberIT {
       PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
   @TempDir static Path directory;
-  private static TestAuthority authority;
   private static int port;
   private static int plainToo;
   private static int metrics;
@@ -62,13 +60,15 @@ class TlsMemberIT {
 
   @BeforeAll
   static void start() throws Exception {
-    authority = new TestAuthority(directory, "ca");
-    authority.issue("server", "EC", "m1");
-    authority.issue("client", "RSA", "app", "app.example");
-    long lost = authority.issue("lost", "RSA", "app", "app.example");
-    authority.issue("other", "RSA", "app", "other.example");
-    authority.revoke("gone.crl", lost);
-    new TestAuthority(directory, "stranger").issue("strange", "RSA", "app", "app.example");
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("server"), "secp384r1", "m1");
+    authority.issue(directory.resolve("client"), "RSA2048", "app", "app.example");
+    TestCertificate lost =
+        authority.issue(directory.resolve("lost"), "RSA2048", "app", "app.example");
+    authority.issue(directory.resolve("other"), "RSA2048", "app", "other.example");
+    authority.revoke(directory.resolve("gone.crl"), lost);
+    TestCertificate.writeAuthority(directory, "stranger")
+        .issue(directory.resolve("strange"), "RSA2048", "app", "app.example");
     port = FreePorts.one();
     plainToo = FreePorts.one();
     metrics = FreePorts.one();
@@ -81,10 +81,10 @@ class TlsMemberIT {
             "--advertise-client-urls=https://127.0.0.1:" + port,
             "--listen-metrics-urls=http://127.0.0.1:%d,https://127.0.0.1:%d"
                 .formatted(metrics, secureMetrics),
-            "--cert-file=" + authority.path("server.crt"),
-            "--key-file=" + authority.path("server.key"),
-            "--trusted-ca-file=" + authority.path("ca.crt"),
-            "--client-crl-file=" + authority.path("gone.crl"),
+            "--cert-file=" + directory.resolve("server.crt"),
+            "--key-file=" + directory.resolve("server.key"),
+            "--trusted-ca-file=" + directory.resolve("ca.crt"),
+            "--client-crl-file=" + directory.resolve("gone.crl"),
             "--client-cert-allowed-hostname=app.example");
   }
 
@@ -146,9 +146,9 @@ class TlsMemberIT {
 
   private ChannelCredentials certificate(String name) throws IOException {
     return TlsChannelCredentials.newBuilder()
-        .trustManager(new File(authority.path("ca.crt")))
+        .trustManager(directory.resolve("ca.crt").toFile())
         .keyManager(
-            new File(authority.path(name + ".crt")), new File(authority.path(name + ".key")))
+            directory.resolve(name + ".crt").toFile(), directory.resolve(name + ".key").toFile())
         .build();
   }
 

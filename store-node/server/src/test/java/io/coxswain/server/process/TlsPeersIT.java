@@ -7,7 +7,7 @@ import io.coxswain.api.etcd.MemberListRequest;
 import io.coxswain.api.etcd.MemberUpdateRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,22 +22,22 @@ class TlsPeersIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 
   @TempDir Path directory;
-  private TestAuthority authority;
+  private TestCertificate authority;
   private ProcessCluster cluster;
   private long revision = 1;
 
   @BeforeEach
   void configure() throws Exception {
-    authority = new TestAuthority(directory, "ca");
-    authority.issue("peer", "EC", "peer");
+    authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("peer"), "secp384r1", "peer");
     cluster =
         new ProcessCluster(
             directory,
             NAMES,
             List.of(
-                "--peer-cert-file=" + authority.path("peer.crt"),
-                "--peer-key-file=" + authority.path("peer.key"),
-                "--peer-trusted-ca-file=" + authority.path("ca.crt"),
+                "--peer-cert-file=" + directory.resolve("peer.crt"),
+                "--peer-key-file=" + directory.resolve("peer.key"),
+                "--peer-trusted-ca-file=" + directory.resolve("ca.crt"),
                 "--peer-cert-allowed-cn=peer"));
   }
 
@@ -70,7 +70,8 @@ class TlsPeersIT {
       callByHttps(member);
       requireWrites("c");
     }
-    authority.issue("peer", "RSA", "peer"); // a certificate may be renewed at any time
+    authority.issue(
+        directory.resolve("peer"), "RSA2048", "peer"); // a certificate may be renewed at any time
     for (String name : NAMES) {
       MemberProcess restarted = cluster.member(name);
       restarted.stop();

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.coxswain.certificates.Pem;
 import io.coxswain.harness.LoopbackProxy;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.coxswain.tools.command.Commands;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,9 +50,9 @@ class S3EnvironmentIT {
 
   @BeforeEach
   void start() throws Exception {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("server", "EC", "server", S3, STS);
-    trustOurCa = "--s3-cacert=" + authority.path("ca.crt");
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("server"), "secp384r1", "server", S3, STS);
+    trustOurCa = "--s3-cacert=" + directory.resolve("ca.crt");
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(new KeyManager[] {pem("server.crt").keyManager(pem("server.key"))}, null, null);
     server = HttpsServer.create(LOOPBACK, 0, "/", this::respond);

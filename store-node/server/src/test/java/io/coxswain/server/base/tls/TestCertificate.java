@@ -3,12 +3,16 @@ package io.coxswain.server.base.tls;
 import io.coxswain.certificates.Pem;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,19 +25,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
 import org.jspecify.annotations.Nullable;
 
 /// A certificate with any property that a test wants, valid or not.
@@ -41,14 +49,58 @@ import org.jspecify.annotations.Nullable;
 /// @param chain the certificate and its intermediate CAs, without the root
 public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
   private static final AtomicLong SERIALS = new AtomicLong();
+  private static final GeneralName LOOPBACK = new GeneralName(GeneralName.iPAddress, "127.0.0.1");
 
   /// A P-256 certificate for 127.0.0.1 that is valid now.
   public static Builder leaf(String commonName) {
-    return new Builder(commonName).names(new GeneralName(GeneralName.iPAddress, "127.0.0.1"));
+    return new Builder(commonName).names(LOOPBACK);
   }
 
   public static Builder authority(String commonName) {
     return new Builder(commonName).critical(Extension.basicConstraints, new BasicConstraints(true));
+  }
+
+  /// Creates a root CA, and writes its certificate to `name.crt`.
+  public static TestCertificate writeAuthority(Path directory, String name) {
+    TestCertificate root = authority(name).selfSigned();
+    try {
+      Files.writeString(directory.resolve(name + ".crt"), root.chainPem());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    return root;
+  }
+
+  /// Signs a certificate for 127.0.0.1, localhost and `hosts`, and writes `stem.crt` and `stem.key`.
+  ///
+  /// @param keyType as in [Builder#key]
+  public TestCertificate issue(Path stem, String keyType, String commonName, String... hosts) {
+    Stream<GeneralName> dnsNames =
+        Stream.concat(Stream.of("localhost"), Stream.of(hosts))
+            .map(host -> new GeneralName(GeneralName.dNSName, host));
+    TestCertificate issued =
+        leaf(commonName)
+            .key(keyType)
+            .critical(Extension.basicConstraints, new BasicConstraints(false))
+            .names(Stream.concat(Stream.of(LOOPBACK), dnsNames).toArray(GeneralName[]::new))
+            .signedBy(this);
+    try {
+      Files.writeString(Path.of(stem + ".crt"), issued.chainPem());
+      Files.writeString(Path.of(stem + ".key"), issued.traditionalKeyPem());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    return issued;
+  }
+
+  /// Writes a CRL of this CA in DER.
+  public void revoke(Path file, TestCertificate revoked)
+      throws IOException, OperatorCreationException {
+    Date now = Date.from(Instant.now());
+    var list = new JcaX509v2CRLBuilder(certificate(), now);
+    list.addCRLEntry(revoked.certificate().getSerialNumber(), now, CRLReason.unspecified);
+    var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key);
+    Files.write(file, list.build(signer).getEncoded());
   }
 
   public X509Certificate certificate() {
@@ -68,9 +120,16 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
     return pem(new JcaPKCS8Generator(key, null));
   }
 
-  /// In PKCS #1 or SEC 1.
+  /// RSA in PKCS #1 and EC in SEC 1 with its curve, as kubeadm and cfssl write them.
   public String traditionalKeyPem() throws IOException {
-    return pem(TestAuthority.asGoTools(key));
+    if (!(key instanceof ECPrivateKey ec)) {
+      return pem(key);
+    }
+    var curve =
+        PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKeyAlgorithm().getParameters();
+    int bits = ec.getParams().getOrder().bitLength();
+    var sec1 = new org.bouncycastle.asn1.sec.ECPrivateKey(bits, ec.getS(), curve);
+    return pem(new PemObject("EC PRIVATE KEY", sec1.getEncoded()));
   }
 
   private static String pem(Object content) throws IOException {

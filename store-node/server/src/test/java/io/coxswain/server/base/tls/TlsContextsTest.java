@@ -29,24 +29,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsContextsTest {
   @TempDir Path directory;
-  private TestAuthority authority;
+  private TestCertificate authority;
   private final Instant began = Instant.now();
   private long now;
 
   @BeforeEach
   void found() {
-    authority = new TestAuthority(directory, "ca");
-    authority.issue("own", "EC", "m1");
+    authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("own"), "secp384r1", "m1");
   }
 
   private TlsContexts contexts() {
-    KeyPair own = new KeyPair(authority.path("own.crt"), authority.path("own.key"));
+    KeyPair own =
+        new KeyPair(
+            directory.resolve("own.crt").toString(), directory.resolve("own.key").toString());
     TlsSettings settings =
         new TlsSettings(
             Optional.of(own),
             Optional.empty(),
             Optional.empty(),
-            authority.path("ca.crt"),
+            directory.resolve("ca.crt").toString(),
             true,
             List.of(),
             List.of(),
@@ -74,9 +76,9 @@ class TlsContextsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"RSA", "EC", "Ed25519"})
+  @ValueSource(strings = {"RSA2048", "secp384r1", "Ed25519"})
   void keysOfEveryKindAreRead(String algorithm) {
-    authority.issue("own", algorithm, "m1");
+    authority.issue(directory.resolve("own"), algorithm, "m1");
     assertThat(contexts().serverContext("127.0.0.1")).isNotNull();
   }
 
@@ -86,7 +88,7 @@ class TlsContextsTest {
     SslContext first = contexts.serverContext("127.0.0.1");
     later();
     assertThat(contexts.serverContext("127.0.0.1")).as("nothing has changed").isSameAs(first);
-    authority.issue("own", "RSA", "m1");
+    authority.issue(directory.resolve("own"), "RSA2048", "m1");
     later();
     assertThat(contexts.serverContext("127.0.0.1")).isNotSameAs(first);
   }
@@ -96,7 +98,7 @@ class TlsContextsTest {
   void halfAChangeLeavesTheLastGoodOne() throws Exception {
     TlsContexts contexts = contexts();
     SslContext first = contexts.serverContext("127.0.0.1");
-    authority.issue("next", "EC", "m1");
+    authority.issue(directory.resolve("next"), "secp384r1", "m1");
     Files.copy(
         directory.resolve("next.crt"),
         directory.resolve("own.crt"),
@@ -196,9 +198,11 @@ class TlsContextsTest {
   /// As Go reads a subject: who is let in by `--peer-cert-allowed-cn` must not depend on the server.
   @Test
   void ofSeveralCommonNamesTheLastCounts() throws Exception {
-    authority.issue("two", "EC", "first,O=demo,CN=second");
+    authority.issue(directory.resolve("two"), "secp384r1", "first,O=demo,CN=second");
     var certificate =
-        new PemFiles(new SystemFiles()).certificates(authority.path("two.crt")).getFirst();
+        new PemFiles(new SystemFiles())
+            .certificates(directory.resolve("two.crt").toString())
+            .getFirst();
     assertThat(CommonName.of(certificate)).contains("second");
   }
 }

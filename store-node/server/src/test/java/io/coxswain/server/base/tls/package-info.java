@@ -1,4 +1,4 @@
-/// Tests of TLS. Start reading at: `TestAuthority`, then `TlsContextsTest`; `process/TlsMemberIT` has whole members.
+/// Tests of TLS. Start reading at: `TestCertificate`, then `TlsContextsTest`; `process/TlsMemberIT` has whole members.
 @NullMarked
 package io.coxswain.server.base.tls;
 

@@ -10,7 +10,7 @@ import io.coxswain.server.base.config.TlsSettings.KeyPair;
 import io.coxswain.server.base.platform.SystemClock;
 import io.coxswain.server.base.platform.SystemFiles;
 import io.coxswain.server.base.tls.PlaintextCallers;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.coxswain.server.base.tls.TlsContexts;
 import io.coxswain.server.base.tls.TlsSide;
 import io.coxswain.server.cluster.timing.Deadlines;
@@ -63,14 +63,17 @@ class DialerTest {
 
   /// Mutual TLS with a certificate for 127.0.0.1.
   static TlsContexts contexts(Path directory) throws IOException {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("own", "EC", "m1");
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("own"), "secp384r1", "m1");
     TlsSettings settings =
         new TlsSettings(
-            Optional.of(new KeyPair(authority.path("own.crt"), authority.path("own.key"))),
+            Optional.of(
+                new KeyPair(
+                    directory.resolve("own.crt").toString(),
+                    directory.resolve("own.key").toString())),
             Optional.empty(),
             Optional.empty(),
-            authority.path("ca.crt"),
+            directory.resolve("ca.crt").toString(),
             true,
             List.of(),
             List.of(),

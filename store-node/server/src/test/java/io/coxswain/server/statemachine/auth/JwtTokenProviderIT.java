@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coxswain.server.base.config.ConfigRefused;
 import io.coxswain.server.base.config.TokenSettings;
 import io.coxswain.server.base.platform.SystemFiles;
-import io.coxswain.server.base.tls.TestAuthority;
+import io.coxswain.server.base.tls.TestCertificate;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.Proposals;
@@ -52,20 +52,19 @@ class JwtTokenProviderIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"RS256, RSA", "PS512, RSA", "ES384, EC", "EdDSA, Ed25519"})
+  @CsvSource({"RS256, RSA2048", "PS512, RSA2048", "ES384, secp384r1", "EdDSA, Ed25519"})
   void aTokenIsGoodUntilItEnds(String method, String algorithm) {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("jwt", algorithm, "jwt");
-    authority.issue("other", algorithm, "other");
-    JwtTokenProvider signing = provider(method, "", authority.path("jwt.key"));
-    JwtTokenProvider checking = provider(method, authority.path("jwt.crt"), "");
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("jwt"), algorithm, "jwt");
+    authority.issue(directory.resolve("other"), algorithm, "other");
+    JwtTokenProvider signing = provider(method, "", path("jwt.key"));
+    JwtTokenProvider checking = provider(method, path("jwt.crt"), "");
     AuthStore users = new AuthStore();
     String token = signing.assign(ANN, UNUSED).join();
     assertThat(checking.callerOf(token, users)).isEqualTo(ANN);
     assertThatThrownBy(() -> checking.assign(ANN, UNUSED).join())
         .hasMessageContaining("verify-only");
-    assertThatThrownBy(
-            () -> provider(method, authority.path("other.crt"), "").callerOf(token, users))
+    assertThatThrownBy(() -> provider(method, path("other.crt"), "").callerOf(token, users))
         .hasMessageContaining("invalid auth token");
     wallMillis.addAndGet(Duration.ofMinutes(11).toMillis());
     assertThatThrownBy(() -> checking.callerOf(token, users))
@@ -75,9 +74,9 @@ class JwtTokenProviderIT {
   /// Users change, and who is ahead of all changes would never be out of date.
   @Test
   void aTokenFromTheFutureIsNone() {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("jwt", "EC", "jwt");
-    JwtTokenProvider tokens = provider("ES384", "", authority.path("jwt.key"));
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("jwt"), "secp384r1", "jwt");
+    JwtTokenProvider tokens = provider("ES384", "", path("jwt.key"));
     String token = tokens.assign(new Caller("ann", 99), UNUSED).join();
     assertThatThrownBy(() -> tokens.callerOf(token, new AuthStore()))
         .hasMessageContaining("invalid auth token");
@@ -86,11 +85,11 @@ class JwtTokenProviderIT {
   /// A token that is signed with the public key, as if that were a secret, or not at all.
   @Test
   void onlyTheMethodThatWasSetCounts() throws Exception {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("jwt", "RSA", "jwt");
-    JwtTokenProvider forging = provider("HS256", "", authority.path("jwt.crt"));
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("jwt"), "RSA2048", "jwt");
+    JwtTokenProvider forging = provider("HS256", "", path("jwt.crt"));
     String forged = forging.assign(ANN, UNUSED).join();
-    JwtTokenProvider tokens = provider("RS256", authority.path("jwt.crt"), "");
+    JwtTokenProvider tokens = provider("RS256", path("jwt.crt"), "");
     assertThatThrownBy(() -> tokens.callerOf(forged, new AuthStore()))
         .hasMessageContaining("invalid auth token");
     assertThatThrownBy(
@@ -100,16 +99,19 @@ class JwtTokenProviderIT {
 
   @Test
   void keysThatDontBelongTogetherAreRefusedAtTheStart() throws Exception {
-    TestAuthority authority = new TestAuthority(directory, "ca");
-    authority.issue("jwt", "EC", "jwt");
-    authority.issue("other", "EC", "other");
-    assertThatThrownBy(
-            () -> provider("ES384", authority.path("other.crt"), authority.path("jwt.key")))
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("jwt"), "secp384r1", "jwt");
+    authority.issue(directory.resolve("other"), "secp384r1", "other");
+    assertThatThrownBy(() -> provider("ES384", path("other.crt"), path("jwt.key")))
         .isInstanceOf(ConfigRefused.class)
         .hasMessageContaining("don't match");
     Path empty = Files.writeString(directory.resolve("empty"), "");
     assertThatThrownBy(() -> provider("ES384", "", empty.toString()))
         .isInstanceOf(ConfigRefused.class)
         .hasMessageContaining("missing key data");
+  }
+
+  private String path(String file) {
+    return directory.resolve(file).toString();
   }
 }
