@@ -7,42 +7,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One member of the real etcd, as a process, and etcd's tools. `e2e-tests/tools/build etcd` builds them, which needs Go. For another
+/// Finds and runs the real etcd and its tools. `e2e-tests/tools/build etcd` builds them, which needs Go. For another
 /// version, set `COXSWAIN_ETCD_DIR=$(e2e-tests/tools/build etcd-3.6)`.
 ///
 /// Every method treats etcd as a [Prerequisite]: it fails if etcd is missing, and skips the test under `-Dcoxswain.without=etcd`.
-public final class RealEtcd implements AutoCloseable {
+public final class RealEtcd {
   public static final String VERSION = "3.7.3";
 
   /// The newest release of etcd's root module that Go can require. Its WAL format is that of 3.7.
   private static final String DUMP_LOGS_VERSION = "3.6.8";
 
-  private final StoreProcess process;
-  private final String clientUrl;
-
-  private RealEtcd(StoreProcess process, String clientUrl) {
-    this.process = process;
-    this.clientUrl = clientUrl;
-  }
+  private RealEtcd() {}
 
   /// Starts a cluster of one, and waits until it serves.
   ///
   /// @param directory receives the data directory `etcd` and the file `etcd.log`
-  public static RealEtcd start(Path directory, String... flags)
+  public static SingleMember start(Path directory, String... flags)
       throws IOException, InterruptedException {
     return startAt(directory, FreePorts.url(), FreePorts.url(), flags);
   }
 
   /// As [#start(Path, String...)], with the given client and peer URLs.
-  public static RealEtcd startAt(Path directory, String client, String peer, String... flags)
+  public static SingleMember startAt(Path directory, String client, String peer, String... flags)
       throws IOException, InterruptedException {
-    Path log = directory.resolve("etcd.log");
-    StoreProcess process =
-        new StoreProcess(
-            "etcd", log, new MemberUrls(client, peer).flagsAlone(directory.resolve("etcd")));
-    process.useProgram(List.of(program().toString()));
-    process.startAndAwaitReady(flags);
-    return new RealEtcd(process, client);
+    return SingleMember.start("etcd", program(), directory, new MemberUrls(client, peer), flags);
   }
 
   /// Fails unless `etcdutl` accepts the snapshot and etcd starts from it.
@@ -86,19 +74,6 @@ public final class RealEtcd implements AutoCloseable {
   public static Path dumpLogsProgram() {
     return new Prerequisite("etcd", "e2e-tests/tools/build etcd benchmark")
         .require(tools().resolve("benchmark-v" + DUMP_LOGS_VERSION).resolve("etcd-dump-logs"));
-  }
-
-  public String logTail() {
-    return process.logTail();
-  }
-
-  public String clientUrl() {
-    return clientUrl;
-  }
-
-  @Override
-  public void close() {
-    process.close();
   }
 
   /// Where `e2e-tests/tools/build` puts what it builds.

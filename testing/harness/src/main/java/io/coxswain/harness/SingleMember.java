@@ -2,9 +2,10 @@ package io.coxswain.harness;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
-/// One running member as a process, for tests that bring their own clients. Their flags may replace its URLs, for example with TLS or
-/// Unix sockets.
+/// One running member of Coxswain or of [RealEtcd], for tests that bring their own clients. Their
+/// flags may replace its URLs, for example with TLS or Unix sockets.
 public final class SingleMember implements AutoCloseable {
   private final StoreProcess process;
   private final MemberUrls urls;
@@ -19,10 +20,16 @@ public final class SingleMember implements AutoCloseable {
   /// @param directory receives the data directory `m1` and the file `m1.log`
   public static SingleMember start(Path directory, String... flags)
       throws IOException, InterruptedException {
-    MemberUrls urls = MemberUrls.free();
+    return start("m1", Checkout.launcher(), directory, MemberUrls.free(), flags);
+  }
+
+  static SingleMember start(
+      String name, Path program, Path directory, MemberUrls urls, String... flags)
+      throws IOException, InterruptedException {
     StoreProcess process =
         new StoreProcess(
-            "m1", directory.resolve("m1.log"), urls.flagsAlone(directory.resolve("m1")));
+            name, directory.resolve(name + ".log"), urls.flagsAlone(directory.resolve(name)));
+    process.useProgram(List.of(program.toString()));
     process.startAndAwaitReady(flags);
     return new SingleMember(process, urls);
   }
@@ -33,6 +40,10 @@ public final class SingleMember implements AutoCloseable {
 
   public String peerUrl() {
     return urls.listenPeer();
+  }
+
+  public String logTail() {
+    return process.logTail();
   }
 
   /// Sends SIGTERM and waits for the exit.

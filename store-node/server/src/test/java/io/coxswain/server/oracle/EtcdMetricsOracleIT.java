@@ -14,6 +14,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.base.metrics.EtcdFamilies;
 import io.coxswain.server.base.metrics.MetricText;
 import io.grpc.ManagedChannel;
@@ -46,11 +47,11 @@ class EtcdMetricsOracleIT {
 
   @TempDir Path directory;
   private final Map<String, String> peerUrls = new TreeMap<>();
-  private final Map<String, RealEtcd> members = new TreeMap<>();
+  private final Map<String, SingleMember> members = new TreeMap<>();
 
   @AfterEach
   void stop() {
-    members.values().forEach(RealEtcd::close);
+    members.values().forEach(SingleMember::close);
   }
 
   @Test
@@ -60,7 +61,7 @@ class EtcdMetricsOracleIT {
       peerUrls.put(name, FreePorts.url());
       Files.createDirectory(directory.resolve(name));
     }
-    Map<String, CompletableFuture<RealEtcd>> starting = new TreeMap<>();
+    Map<String, CompletableFuture<SingleMember>> starting = new TreeMap<>();
     NAMES.forEach(name ->
         starting.put(
             name, CompletableFuture.supplyAsync(() -> begin(name), Thread::startVirtualThread)));
@@ -72,7 +73,7 @@ class EtcdMetricsOracleIT {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     TreeSet<String> missing = new TreeSet<>(recorded.usual().keySet());
     while (!missing.isEmpty() && System.nanoTime() - deadline < 0) {
-      for (RealEtcd member : members.values()) {
+      for (SingleMember member : members.values()) {
         shown.putAll(MetricText.of(member.clientUrl()).families());
       }
       shown.keySet().removeIf(name -> !EtcdFamilies.concerns(name));
@@ -89,7 +90,7 @@ class EtcdMetricsOracleIT {
     assertThat(differences).isEmpty();
   }
 
-  private RealEtcd begin(String name) {
+  private SingleMember begin(String name) {
     List<String> cluster = new ArrayList<>();
     peerUrls.forEach((member, url) -> cluster.add(member + "=" + url));
     try {

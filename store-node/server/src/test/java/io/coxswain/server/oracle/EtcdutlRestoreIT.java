@@ -14,6 +14,7 @@ import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.Programs;
 import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.harness.StoreProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class EtcdutlRestoreIT {
 
   @BeforeAll
   static void saveSnapshots() throws Exception {
-    try (RealEtcd etcd = RealEtcd.start(source)) {
+    try (SingleMember etcd = RealEtcd.start(source)) {
       // bbolt keeps a small bucket inside its parent's page, which is read differently.
       etcdctl(etcd.clientUrl(), "put", "~large", "x".repeat(20_000));
       for (String value : List.of("older", "newer")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.harness.StoreProcess;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +20,7 @@ class JoinEtcdIT {
     String theirs = FreePorts.url();
     String peer = FreePorts.url();
     String client = FreePorts.url();
-    try (RealEtcd _ = RealEtcd.startAt(directory, FreePorts.url(), theirs);
+    try (SingleMember _ = RealEtcd.startAt(directory, FreePorts.url(), theirs);
         StoreProcess member =
             new StoreProcess(
                 "b",

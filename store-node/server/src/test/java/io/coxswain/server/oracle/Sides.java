@@ -42,7 +42,7 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
   /// Nothing at all comes on one that was silent for so long from the start.
   private static final long FIRST_MILLIS = 3000;
 
-  private final RealEtcd etcd;
+  private final SingleMember etcd;
   private final SingleMember member;
   final ManagedChannel theirs;
   final ManagedChannel ours;
@@ -198,8 +198,9 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
   public void close() {
     theirs.shutdownNow();
     ours.shutdownNow();
-    etcd.close();
-    member.close();
+    try (member) {
+      etcd.close();
+    }
   }
 
   /// One stream.

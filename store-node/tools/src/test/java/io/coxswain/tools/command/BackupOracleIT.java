@@ -10,6 +10,7 @@ import io.coxswain.api.backup.ReadLogRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.harness.StoreProcess;
 import io.coxswain.server.oracle.OneSide;
 import io.coxswain.server.oracle.RandomRequests;
@@ -116,7 +117,7 @@ class BackupOracleIT {
     }
     RealEtcd.etcdutl(
         List.of("restore", home.resolve("file").toString(), "--data-dir=" + home.resolve("etcd")));
-    try (RealEtcd etcd = RealEtcd.start(home);
+    try (SingleMember etcd = RealEtcd.start(home);
         OneSide client = new OneSide(etcd.clientUrl())) {
       client.logIn("root");
       return client.content();

@@ -18,6 +18,7 @@ import io.coxswain.api.migration.Switch.Step;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.harness.StoreProcess;
 import io.coxswain.server.oracle.OneSide;
 import io.coxswain.server.oracle.RandomRequests;
@@ -71,7 +72,7 @@ abstract class ImportFixture {
         > 0;
   }
 
-  RealEtcd startEtcd(String... flags) throws Exception {
+  SingleMember startEtcd(String... flags) throws Exception {
     return closing(
         RealEtcd.startAt(
             directory,

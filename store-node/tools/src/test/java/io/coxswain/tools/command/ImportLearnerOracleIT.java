@@ -11,7 +11,7 @@ import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.migration.Switch.Step;
 import io.coxswain.harness.FreePorts;
-import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.SingleMember;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +49,7 @@ class ImportLearnerOracleIT extends ImportFixture {
 
   @Test
   void aPromotedLearnerKeepsEtcdsQuorumAndSaysSo() throws Exception {
-    RealEtcd member = startEtcd();
+    SingleMember member = startEtcd();
     HelperProcess<ImportReport> importer = follow("--learner-url=" + FreePorts.url());
     long id = members().stream().filter(Member::getIsLearner).findFirst().orElseThrow().getID();
     var _ =
