@@ -2,20 +2,18 @@ package io.coxswain.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.Response;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -64,20 +62,9 @@ class DirectClientTest {
   })
   void theApiServerIsReachedWhateverIsSaidOfProxies(String proxy, String noProxy)
       throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/version",
-        exchange -> {
-          byte[] answer = "{\"major\":\"1\",\"minor\":\"35\"}".getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
-    server.start();
-    set(
-        Config.KUBERNETES_MASTER_SYSTEM_PROPERTY,
-        "http://127.0.0.1:" + server.getAddress().getPort());
+    RecordingApiServer server = new RecordingApiServer();
+    server.serve("/version", _ -> Response.of(200, "{\"major\":\"1\",\"minor\":\"35\"}"));
+    set(Config.KUBERNETES_MASTER_SYSTEM_PROPERTY, server.url());
     set(Config.KUBERNETES_HTTP_PROXY, proxy);
     set(Config.KUBERNETES_HTTPS_PROXY, proxy);
     set(Config.KUBERNETES_ALL_PROXY, proxy);
@@ -85,7 +72,7 @@ class DirectClientTest {
     try (KubernetesClient client = DirectClient.open()) {
       assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("35");
     } finally {
-      server.stop(0);
+      server.close();
     }
   }
 

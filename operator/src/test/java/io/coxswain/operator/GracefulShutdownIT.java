@@ -1,10 +1,11 @@
 package io.coxswain.operator;
 
-import static io.coxswain.operator.StoredLease.RELEASED;
+import static io.coxswain.operator.apiserver.StoredLease.RELEASED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.coxswain.operator.controller.RecordingApiServer;
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.StoredLease;
 import io.coxswain.operator.controller.Rights;
 import io.coxswain.operator.controller.StoreClusterController;
 import io.coxswain.operator.metrics.OperatorMetrics;
@@ -45,8 +46,6 @@ class GracefulShutdownIT {
   private final List<Process> processes = new ArrayList<>();
 
   @TempDir Path directory;
-
-  GracefulShutdownIT() throws IOException {}
 
   @AfterEach
   void close() {

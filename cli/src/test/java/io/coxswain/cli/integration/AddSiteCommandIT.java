@@ -1,8 +1,10 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +39,7 @@ class AddSiteCommandIT {
         "config-peer-tls", Map.of("ca.crt", "a", "tls.crt", "b", "tls.key", "c", "other", "d"));
     return Stream.of(addSite(flags).ok().split("(?m)^---\n", -1))
         .skip(1)
-        .map(MockApiServer::yaml)
+        .map(RecordingApiServer::yaml)
         .toList();
   }
 
@@ -60,14 +62,14 @@ class AddSiteCommandIT {
 
     assertThat(manifests(SOUTH))
         .containsExactly(
-            MockApiServer.yaml(
+            yaml(
                 """
                 apiVersion: v1
                 kind: Secret
                 metadata: {name: config-south-join, namespace: shop}
                 data: {ca.crt: YQ==, tls.crt: Yg==, tls.key: Yw==}
                 """),
-            MockApiServer.yaml(
+            yaml(
                 """
                 apiVersion: coxswain.dev/v1alpha1
                 kind: StoreCluster

@@ -1,10 +1,12 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.coxswain.cli.integration.MockApiServer.Write;
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +32,7 @@ class ArchiveCommandsIT {
   private static final String STORAGE =
       " --scratch=/tmp --encryption-key=/key --storage=/claims/b ";
 
-  @AutoClose private final MockApiServer api = new MockApiServer();
+  @AutoClose private final RecordingApiServer api = new RecordingApiServer();
   private final Cli cli;
 
   ArchiveCommandsIT(@TempDir Path directory) throws IOException {
@@ -90,15 +92,13 @@ class ArchiveCommandsIT {
                 + STORAGE
                 + "\\x2d\\xc3\\xb6&a=%20");
     assertThat(api.exec.parameters).containsEntry("container", List.of("archive"));
-    assertThat(api.writes()).extracting(Write::method).containsExactly("POST", "DELETE");
-    JsonNode pod = api.writes().getFirst().body();
+    assertThat(api.writes()).extracting(Request::method).containsExactly("POST", "DELETE");
+    JsonNode pod = api.writes().getFirst().json();
     assertThat(pod.at("/metadata/labels"))
-        .isEqualTo(
-            MockApiServer.yaml(
-                "coxswain.dev/helper-of: config\napp.kubernetes.io/component: archive"));
+        .isEqualTo(yaml("coxswain.dev/helper-of: config\napp.kubernetes.io/component: archive"));
     assertThat(pod.at("/spec/containers/0"))
         .isEqualTo(
-            MockApiServer.yaml(
+            yaml(
                 """
                 name: archive
                 args: [backup, idle]
@@ -111,7 +111,7 @@ class ArchiveCommandsIT {
   void aHibernatedClusterHasNoAgentToShareANodeWith() {
     api.apply(AGENT + "spec: {replicas: 0}");
     run("history config --prefix ").ok();
-    assertThat(api.writes().getFirst().body().path("spec").has("affinity")).isFalse();
+    assertThat(api.writes().getFirst().json().path("spec").has("affinity")).isFalse();
     assertThat(executed()).endsWith(STORAGE);
   }
 

@@ -1,5 +1,6 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,7 +50,7 @@ class EndpointCommandsIT {
     assertThat(cli.run("status").ok())
         .containsPattern("★ " + leader + " +leader")
         .contains("Timing", "Space");
-    assertThat(MockApiServer.yaml(cli.run("status", "-o", "yaml").ok()).path("clusterId").asText())
+    assertThat(yaml(cli.run("status", "-o", "yaml").ok()).path("clusterId").asText())
         .isEqualTo(members.clusterId());
   }
 
@@ -99,8 +100,7 @@ class EndpointCommandsIT {
     Cli.Result result = cli.run("diagnose", "-o", "json", "--to", archive.toString());
 
     // A busy machine can cause real findings, so the exit code is compared with the report.
-    assertThat(result.exitCode())
-        .isEqualTo(MockApiServer.yaml(result.out()).get("healthy").asBoolean() ? 0 : 2);
+    assertThat(result.exitCode()).isEqualTo(yaml(result.out()).get("healthy").asBoolean() ? 0 : 2);
     Map<String, String> files = Cli.unzip(archive);
     assertThat(files)
         .containsKeys("status.txt", "diagnosis.txt", "status.json")

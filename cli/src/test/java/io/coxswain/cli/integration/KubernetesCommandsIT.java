@@ -1,11 +1,13 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.coxswain.harness.Poller;
+import io.coxswain.operator.apiserver.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -259,12 +261,13 @@ class KubernetesCommandsIT {
             "config-3, config-4",
             "This is a dry run");
     assertThat(cluster.api.writes())
+        .extracting(Request::method, Request::path, Request::dryRun, Request::json)
         .containsExactly(
-            new MockApiServer.Write(
+            tuple(
                 "PATCH",
                 "/apis/coxswain.dev/v1alpha1/namespaces/shop/storeclusters/config",
                 true,
-                MockApiServer.yaml(MANIFEST.formatted("config"))));
+                yaml(MANIFEST.formatted("config"))));
   }
 
   @Test
@@ -274,7 +277,7 @@ class KubernetesCommandsIT {
     assertThat(cli.run("plan", "--file", file.toString()).ok())
         .contains("spec.replicas: (not set) → 5", "fresh-4");
     assertThat(cluster.api.writes())
-        .extracting(MockApiServer.Write::method, MockApiServer.Write::dryRun)
+        .extracting(Request::method, Request::dryRun)
         .containsExactly(tuple("POST", true));
   }
 

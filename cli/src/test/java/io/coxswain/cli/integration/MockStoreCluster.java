@@ -4,18 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import java.util.Base64;
 import java.util.Map;
 
-/// The objects of the StoreCluster `shop/config` on a [MockApiServer], with pods that lead to the [SharedMembers].
+/// The objects of the StoreCluster `shop/config` on a [RecordingApiServer], with pods that lead to the [SharedMembers].
 final class MockStoreCluster implements AutoCloseable {
   static final String UID = "0b7e6f3c-uid-of-config";
 
-  final MockApiServer api = new MockApiServer();
+  final RecordingApiServer api = new RecordingApiServer();
   private final SharedMembers members;
 
   MockStoreCluster(SharedMembers members) {
     this.members = members;
+    api.refuse("watch /nodes", "the user has permissions only in the namespace");
     update(
         """
         spec:

@@ -1,9 +1,10 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.coxswain.cli.integration.MockApiServer.Write;
+import io.coxswain.operator.apiserver.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -29,13 +30,14 @@ class OperatorRequestsIT {
 
   private void assertCreated(String resource, String spec) {
     assertThat(cluster.api.writes())
-        .extracting(Write::method, Write::path, Write::dryRun, write -> write.body().path("spec"))
+        .extracting(
+            Request::method, Request::path, Request::dryRun, write -> write.json().path("spec"))
         .containsExactly(
             tuple(
                 "POST",
                 "/apis/coxswain.dev/v1alpha1/namespaces/shop/" + resource,
                 false,
-                MockApiServer.yaml("cluster: config\n" + spec)));
+                yaml("cluster: config\n" + spec)));
   }
 
   private void addBackups() {

@@ -1,5 +1,6 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -86,8 +87,8 @@ class RecoverCommandIT {
     assertThat(cli.typing("config").run("recover", "config", "--survivor", "config-2").ok())
         .contains(DONE, "coxswain.dev/accept-cluster-id=c1");
     assertThat(writes()).containsExactly(TASKS);
-    assertThat(cluster.api.writes().getFirst().body().path("spec"))
-        .isEqualTo(MockApiServer.yaml("cluster: config\nrecoverQuorum: {survivor: config-2}"));
+    assertThat(cluster.api.writes().getFirst().json().path("spec"))
+        .isEqualTo(yaml("cluster: config\nrecoverQuorum: {survivor: config-2}"));
   }
 
   @Test
@@ -103,8 +104,8 @@ class RecoverCommandIT {
 
     cli.run("recover", "config", "-y", "--no-wait", "--abandon-sites=west,north").ok();
 
-    assertThat(cluster.api.writes().getFirst().body().at("/spec/recoverQuorum"))
-        .isEqualTo(MockApiServer.yaml("abandonSites: [west, north]"));
+    assertThat(cluster.api.writes().getFirst().json().at("/spec/recoverQuorum"))
+        .isEqualTo(yaml("abandonSites: [west, north]"));
   }
 
   @Test
@@ -118,7 +119,7 @@ class RecoverCommandIT {
 
     assertThat(cli.run("recover", "config", "--delete-old-volumes").ok()).contains(DONE);
     assertThat(writes()).containsExactly(TASKS, CLAIM, POD);
-    assertThat(cluster.api.writes().get(1).body().at("/preconditions/uid").asText())
+    assertThat(cluster.api.writes().get(1).json().at("/preconditions/uid").asText())
         .isEqualTo("old");
   }
 

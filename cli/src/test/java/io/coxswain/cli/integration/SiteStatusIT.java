@@ -9,6 +9,7 @@ import io.coxswain.api.site.Turn;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Real members in three sites. The StoreCluster is the tie-breaker's, and only its pod can be reached.
 class SiteStatusIT {
-  @AutoClose private final MockApiServer api = new MockApiServer();
+  @AutoClose private final RecordingApiServer api = new RecordingApiServer();
   @AutoClose private final ProcessCluster cluster;
   private final Path directory;
   private final MemberProcess east;

@@ -1,5 +1,6 @@
 package io.coxswain.cli.integration;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -89,8 +90,7 @@ class TimingCommandIT {
     assertThat(screen.lines().filter(line -> line.matches("  config-. +[▁-▇].* ms")))
         .as(screen)
         .hasSize(6);
-    assertThat(MockApiServer.yaml(cli.run("timing", "-o", "yaml").ok()).path("roundTrips"))
-        .hasSize(3);
+    assertThat(yaml(cli.run("timing", "-o", "yaml").ok()).path("roundTrips")).hasSize(3);
   }
 
   @Test

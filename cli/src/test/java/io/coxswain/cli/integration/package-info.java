@@ -1,7 +1,7 @@
 /// **integration — the command line and `store-node/client` against real members.**
 ///
 /// All tests share three members ([SharedMembers]). The commands that need Kubernetes reach them
-/// through a [MockApiServer]; no operator runs.
+/// through a [RecordingApiServer]; no operator runs.
 ///
 /// Start reading at [EndpointCommandsIT].
 @NullMarked

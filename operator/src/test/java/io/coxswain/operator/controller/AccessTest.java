@@ -14,6 +14,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.chart.Chart;
 import io.coxswain.operator.event.EventWriter;

@@ -3,6 +3,7 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.coxswain.operator.apiserver.StoredClusters;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.schema.DefinitionCheck;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -2,6 +2,7 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.model.ModelWorld;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.crd.v1alpha1.TimingStatusBuilder;
 import io.coxswain.crd.v1alpha1.TimingStatusFindingBuilder;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.TimingEvents;
 import io.fabric8.kubernetes.client.KubernetesClient;

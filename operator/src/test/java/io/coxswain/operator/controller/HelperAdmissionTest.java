@@ -1,10 +1,7 @@
 package io.coxswain.operator.controller;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.PodSpec.Amounts;
@@ -12,7 +9,9 @@ import io.coxswain.crd.v1alpha1.PodSpec.Resources;
 import io.coxswain.crd.v1alpha1.PodSpecAmountsBuilder;
 import io.coxswain.crd.v1alpha1.PodSpecBuilder;
 import io.coxswain.crd.v1alpha1.ScratchSpec;
-import io.coxswain.operator.DirectClient;
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.Request;
+import io.coxswain.operator.apiserver.Response;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
@@ -26,16 +25,12 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,42 +42,29 @@ class HelperAdmissionTest {
   private static final String WRITABLE = "\"readOnlyRootFilesystem\":false";
 
   private final ModelCluster cluster = ModelCluster.atRest(3);
-  private HttpServer server;
-  private KubernetesClient client;
-  private volatile Policy policy = pod -> new Response(201, pod);
+  @AutoClose private final RecordingApiServer server = new RecordingApiServer();
+  @AutoClose private final KubernetesClient client = server.client();
+  private volatile Policy policy = pod -> Response.of(201, pod);
 
   /// The last object that was written without a dry run.
   private volatile String stored = "";
-
-  private record Response(int code, String body) {
-    static Response failure(int code) {
-      return new Response(
-          code, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"code\":%d}".formatted(code));
-    }
-  }
 
   private interface Policy {
     Response admit(String pod);
 
     static Policy mutating(UnaryOperator<String> change) {
-      return pod -> new Response(201, change.apply(pod));
+      return pod -> Response.of(201, change.apply(pod));
     }
 
     static Policy requiringReadOnlyRoot(int code) {
-      return pod -> pod.contains(WRITABLE) ? Response.failure(code) : new Response(201, pod);
+      return pod ->
+          pod.contains(WRITABLE) ? Response.failure(code, "rejected") : Response.of(201, pod);
     }
   }
 
   @BeforeEach
-  void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::respond);
-    server.start();
-    client =
-        DirectClient.open(
-            new ConfigBuilder()
-                .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
-                .build());
+  void start() {
+    server.serve("/", this::respond);
     cluster.helpers.backup =
         BackupSpecBuilder.builder()
             .storage(BackupStorageSpecBuilder.builder().claimName("backups").build())
@@ -90,27 +72,14 @@ class HelperAdmissionTest {
     new ModelWorld(cluster).pass();
   }
 
-  @AfterEach
-  void stop() {
-    client.close();
-    server.stop(0);
-  }
-
-  private void respond(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      String sent = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      Response response;
-      if (String.valueOf(exchange.getRequestURI().getQuery()).contains("dryRun=All")) {
-        response = policy.admit(sent);
-      } else {
-        stored = sent.isEmpty() ? stored : sent;
-        response =
-            stored.isEmpty() ? Response.failure(404) : new Response(200, withVersion(stored));
-      }
-      byte[] body = response.body().getBytes(UTF_8);
-      exchange.sendResponseHeaders(response.code(), body.length);
-      exchange.getResponseBody().write(body);
+  private Response respond(Request request) {
+    if (request.dryRun()) {
+      return policy.admit(request.body());
     }
+    stored = request.body().isEmpty() ? stored : request.body();
+    return stored.isEmpty()
+        ? Response.failure(404, "not found")
+        : Response.of(200, withVersion(stored));
   }
 
   private static String withVersion(String object) {
@@ -177,12 +146,12 @@ class HelperAdmissionTest {
   @ParameterizedTest
   @ValueSource(ints = {403, 500})
   void anAgentStaysAsItIsWhileNoPodIsAdmitted(int code) {
-    policy = _ -> Response.failure(code);
+    policy = _ -> Response.failure(code, "rejected");
     requireWritableLayer(appliedAgent().getSpec());
     requireWritableLayer(appliedAgent().getSpec());
     policy = Policy.requiringReadOnlyRoot(403);
     requireEmptyDir(appliedAgent().getSpec());
-    policy = _ -> Response.failure(code);
+    policy = _ -> Response.failure(code, "rejected");
     requireEmptyDir(appliedAgent().getSpec());
   }
 
@@ -220,8 +189,8 @@ class HelperAdmissionTest {
     policy =
         pod ->
             pod.split("ephemeral-storage", -1).length == 2
-                ? Response.failure(422)
-                : new Response(201, pod);
+                ? Response.failure(422, "rejected")
+                : Response.of(201, pod);
     assertThat(ephemeralStorage()).isEqualTo("2254Mi to 2254Mi");
   }
 
@@ -229,21 +198,19 @@ class HelperAdmissionTest {
   void theAgentRunsWithoutTheRequestWhereThatIsRejected() {
     assertThat(ephemeralStorage()).isEqualTo("2254Mi to null");
     policy =
-        pod -> pod.contains("ephemeral-storage") ? Response.failure(403) : new Response(201, pod);
+        pod ->
+            pod.contains("ephemeral-storage")
+                ? Response.failure(403, "rejected")
+                : Response.of(201, pod);
     assertThat(ephemeralStorage()).isEqualTo("null to null");
   }
 
   @Test
   void anExhaustedQuotaNeitherAddsNorRemovesTheRequest() {
-    Policy exhausted =
-        _ ->
-            new Response(
-                403,
-                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"code\":403,\"message\":\"exceeded"
-                    + " quota: team\"}");
+    Policy exhausted = _ -> Response.failure(403, "exceeded quota: team");
     policy = exhausted;
     assertThat(ephemeralStorage()).isEqualTo("null to null");
-    policy = pod -> new Response(201, pod);
+    policy = pod -> Response.of(201, pod);
     assertThat(ephemeralStorage()).isEqualTo("2254Mi to null");
     policy = exhausted;
     assertThat(ephemeralStorage()).isEqualTo("2254Mi to null");

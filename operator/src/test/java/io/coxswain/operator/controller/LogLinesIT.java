@@ -10,6 +10,7 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.observe.NodeWatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -61,7 +62,7 @@ class LogLinesIT {
         RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client();
         NodeWatch nodes = new NodeWatch(client, () -> 0)) {
-      server.refuse("list /nodes", "denied:\\n  by a policy");
+      server.refuse("list /nodes", "denied:\n  by a policy");
       var _ = nodes.start();
       warning = log.awaitWarnings(List.of("by a policy")).getFirst();
     }

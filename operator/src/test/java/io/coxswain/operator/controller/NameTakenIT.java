@@ -3,9 +3,11 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpExchange;
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.Request;
+import io.coxswain.operator.apiserver.Response;
+import io.coxswain.operator.apiserver.StoredClusters;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -49,12 +51,8 @@ class NameTakenIT {
     }
   }
 
-  private void serveForeignService(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      methods.add(exchange.getRequestMethod());
-      byte[] body = FOREIGN_SERVICE.getBytes(StandardCharsets.UTF_8);
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
+  private Response serveForeignService(Request request) {
+    methods.add(request.method());
+    return Response.of(200, FOREIGN_SERVICE);
   }
 }

@@ -1,5 +1,6 @@
 package io.coxswain.operator.controller;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
@@ -11,7 +12,6 @@ import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -32,8 +32,6 @@ final class ObservedApiServer implements AutoCloseable {
           Clock.systemUTC(),
           () -> 0,
           Platform.UPSTREAM);
-
-  ObservedApiServer() throws IOException {}
 
   /// The view of [#CONFIG], which must exist.
   ClusterView observe() {

@@ -3,6 +3,7 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.view.ObjectView;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;

@@ -3,6 +3,8 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.Response;
 import io.coxswain.operator.controller.PlatformProbe.UserIds;
 import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,7 +21,7 @@ class PlatformProbeTest {
       throws IOException {
     try (RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client()) {
-      server.discovers(path, code, body);
+      server.serve(path, _ -> Response.of(code, body));
       return PlatformProbe.detect(client, ids);
     }
   }

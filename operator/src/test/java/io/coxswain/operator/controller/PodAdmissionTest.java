@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -28,8 +27,6 @@ class PodAdmissionTest {
 
   private final ObservedApiServer api = new ObservedApiServer();
   private final ModelCluster cluster = ModelCluster.atRest(3);
-
-  PodAdmissionTest() throws IOException {}
 
   @AfterEach
   void close() {

@@ -3,6 +3,7 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Consumer;

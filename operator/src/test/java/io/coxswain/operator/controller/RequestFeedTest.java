@@ -2,10 +2,10 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.schema.UntypedStoreTask;
 import io.coxswain.operator.view.TaskView;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,6 @@ class RequestFeedTest {
               UntypedStoreTask.class, Optional.of("demo"), StoreTaskWatch::openTask, this::list),
           task -> opened.add(task.name()),
           () -> upMillis);
-
-  RequestFeedTest() throws IOException {}
 
   @AfterEach
   void close() {

@@ -1,26 +1,21 @@
 package io.coxswain.operator.controller;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.coxswain.operator.apiserver.RecordingApiServer;
+import io.coxswain.operator.apiserver.Request;
+import io.coxswain.operator.apiserver.Response;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// A webhook rewrites the image of the StatefulSet, and the StatefulSet controller writes the status right after each change.
@@ -40,35 +35,21 @@ class RewrittenImageTest {
 
   private final ClusterView view = ModelViews.of(ModelCluster.atRest(3));
   private final List<String> accepted = new CopyOnWriteArrayList<>();
-  private final HttpServer server;
-  private final KubernetesClient client;
+  @AutoClose private final RecordingApiServer server = new RecordingApiServer();
+  @AutoClose private final KubernetesClient client = server.client();
 
-  RewrittenImageTest() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-    server.createContext("/", this::respond);
-    server.start();
-    Config config = Config.empty();
-    config.setMasterUrl("http://127.0.0.1:" + server.getAddress().getPort());
-    client = new KubernetesClientBuilder().withConfig(config).build();
+  RewrittenImageTest() {
+    server.serve("/", this::respond);
   }
 
   /// After the first patch, no resourceVersion that the operator knows is current.
-  private void respond(HttpExchange exchange) throws IOException {
-    String patch = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+  private Response respond(Request request) {
+    String patch = request.body();
     boolean stale = !accepted.isEmpty() && patch.contains("/metadata/resourceVersion");
     if (!stale && !patch.isEmpty()) {
       accepted.add(patch);
     }
-    try (exchange) {
-      exchange.sendResponseHeaders(stale ? 422 : 200, 0);
-      exchange.getResponseBody().write((stale ? TEST_FAILED : REWRITTEN).getBytes(UTF_8));
-    }
-  }
-
-  @AfterEach
-  void stop() {
-    client.close();
-    server.stop(0);
+    return stale ? Response.of(422, TEST_FAILED) : Response.of(200, REWRITTEN);
   }
 
   private void retemplate() {

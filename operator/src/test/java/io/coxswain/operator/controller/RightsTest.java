@@ -2,6 +2,7 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.Optional;

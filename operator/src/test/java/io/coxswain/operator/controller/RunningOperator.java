@@ -1,5 +1,6 @@
 package io.coxswain.operator.controller;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.metrics.ApiRequestTimer;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.model.ModelWorld;
@@ -8,7 +9,6 @@ import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
@@ -25,8 +25,6 @@ public final class RunningOperator implements AutoCloseable {
           client, Platform.UPSTREAM, store, ModelWorld.SETTINGS, Clock.systemUTC(), metrics);
   private final Operator operator =
       new Operator(overrider -> overrider.withKubernetesClient(client));
-
-  public RunningOperator() throws IOException {}
 
   public RecordingApiServer server() {
     return server;

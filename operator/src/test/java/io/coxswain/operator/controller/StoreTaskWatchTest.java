@@ -3,6 +3,7 @@ package io.coxswain.operator.controller;
 import static io.coxswain.operator.controller.ObservedApiServer.CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.view.ClusterNames;
 import java.io.IOException;
 import java.time.Clock;

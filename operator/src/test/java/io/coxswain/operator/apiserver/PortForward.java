@@ -1,4 +1,4 @@
-package io.coxswain.cli.integration;
+package io.coxswain.operator.apiserver;
 
 import io.coxswain.operator.view.ClusterNames;
 import io.netty.bootstrap.Bootstrap;
@@ -26,9 +26,11 @@ final class PortForward {
   private PortForward() {}
 
   /// Upgrades the request's connection, and joins it to a port on loopback.
-  static void open(ChannelHandlerContext context, FullHttpRequest request, int port) {
-    Channel client = context.channel();
-    FullHttpRequest upgrade = request.replace(Unpooled.EMPTY_BUFFER);
+  static Response to(int port) {
+    return (context, upgrade) -> open(context.channel(), upgrade, port);
+  }
+
+  private static void open(Channel client, FullHttpRequest upgrade, int port) {
     ChannelFuture connecting =
         new Bootstrap()
             .group(client.eventLoop())

@@ -1,5 +1,6 @@
-package io.coxswain.cli.integration;
+package io.coxswain.operator.apiserver;
 
+import static io.coxswain.operator.apiserver.RecordingApiServer.yaml;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
@@ -15,18 +16,18 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /// The server side of Kubernetes' WebSocket exec. It records the request, and sends the prepared standard output in frames of one byte.
-final class MockExec {
+public final class MockExec {
   private static final int STDOUT = 1;
   private static final int STDERR = 2;
   private static final int STATUS = 3;
 
-  volatile String out = "";
-  volatile String err = "";
+  public volatile String out = "";
+  public volatile String err = "";
 
   /// Empty: the connection closes without a status.
-  volatile OptionalInt exitCode = OptionalInt.of(0);
+  public volatile OptionalInt exitCode = OptionalInt.of(0);
 
-  volatile Map<String, List<String>> parameters = Map.of();
+  public volatile Map<String, List<String>> parameters = Map.of();
 
   void open(ChannelHandlerContext context, FullHttpRequest request) {
     parameters = new QueryStringDecoder(request.uri()).parameters();
@@ -47,11 +48,10 @@ final class MockExec {
   }
 
   private static String status(int code) {
-    return MockApiServer.yaml(
-            code == 0
-                ? "status: Success"
-                : "status: Failure\nreason: NonZeroExitCode\ndetails: {causes: [{reason: ExitCode, message: '%d'}]}"
-                    .formatted(code))
+    return yaml(code == 0
+            ? "status: Success"
+            : "status: Failure\nreason: NonZeroExitCode\ndetails: {causes: [{reason: ExitCode, message: '%d'}]}"
+                .formatted(code))
         .toString();
   }
 

@@ -1,20 +1,14 @@
-package io.coxswain.operator;
+package io.coxswain.operator.apiserver;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpExchange;
-import io.coxswain.operator.controller.RecordingApiServer;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The leader election Lease of a [RecordingApiServer], with optimistic locking.
-final class StoredLease {
-  static final String RELEASED = "";
+public final class StoredLease {
+  public static final String RELEASED = "";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String MAY_USE_LEASES =
       """
       {"status":{"resourceRules":[{"apiGroups":["*"],"resources":["*"],"verbs":["*"]}]}}
@@ -25,24 +19,24 @@ final class StoredLease {
   private int version;
   private boolean silent;
 
-  StoredLease(RecordingApiServer server) {
+  public StoredLease(RecordingApiServer server) {
     server.serve("/apis/coordination.k8s.io/", this::handle);
     // JOSDK checks its permissions before it starts the election.
     server.serve(
         "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews",
-        exchange -> respond(exchange, 201, MAY_USE_LEASES));
+        _ -> Response.of(201, MAY_USE_LEASES));
   }
 
   /// Every holder so far, the oldest first.
-  synchronized List<String> holders() {
+  public synchronized List<String> holders() {
     return List.copyOf(holders);
   }
 
   /// Gives the Lease to a replica that is not running, for longer than any test.
-  synchronized void giveTo(String holder) throws IOException {
+  public synchronized void giveTo(String holder) {
     store(
         (ObjectNode)
-            JSON.readTree(
+            RecordingApiServer.yaml(
                 """
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease",
                  "metadata":{"name":"coxswain-operator","namespace":"demo"},
@@ -54,25 +48,26 @@ final class StoredLease {
   }
 
   /// Leaves all further requests without a response.
-  synchronized void stopResponding() {
+  public synchronized void stopResponding() {
     silent = true;
   }
 
-  private synchronized void handle(HttpExchange exchange) throws IOException {
+  private synchronized Response handle(Request request) {
     if (silent) {
-      return;
+      return Response.NONE;
     }
-    if (!exchange.getRequestMethod().equals("GET")) {
-      ObjectNode sent = (ObjectNode) JSON.readTree(exchange.getRequestBody());
+    if (!request.method().equals("GET")) {
+      ObjectNode sent = (ObjectNode) request.json();
       if (sent.at("/metadata/resourceVersion").asInt() != version) {
-        respond(exchange, 409, "{}");
-        return;
+        return Response.of(409, "{}");
       }
       // A merge patch keeps the fields that it omits.
-      boolean merges = exchange.getRequestMethod().equals("PATCH") && lease != null;
-      store(merges ? JSON.readerForUpdating(lease).readValue(sent.toString()) : sent);
+      store(
+          request.method().equals("PATCH") && lease != null
+              ? ObjectStore.merged(lease, sent)
+              : sent);
     }
-    respond(exchange, lease == null ? 404 : 200, lease == null ? "{}" : lease.toString());
+    return Response.of(lease == null ? 404 : 200, lease == null ? "{}" : lease.toString());
   }
 
   private void store(ObjectNode next) {
@@ -81,15 +76,6 @@ final class StoredLease {
     String holder = next.at("/spec/holderIdentity").asText(RELEASED);
     if (holders.isEmpty() || !holders.getLast().equals(holder)) {
       holders.add(holder);
-    }
-  }
-
-  private static void respond(HttpExchange exchange, int code, String body) throws IOException {
-    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    try (exchange) {
-      exchange.getResponseHeaders().add("Content-Type", "application/json");
-      exchange.sendResponseHeaders(code, bytes.length);
-      exchange.getResponseBody().write(bytes);
     }
   }
 }
