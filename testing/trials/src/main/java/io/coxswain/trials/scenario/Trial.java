@@ -2,7 +2,6 @@ package io.coxswain.trials.scenario;
 
 import io.coxswain.harness.HarnessFailure;
 import io.coxswain.trials.Report;
-import io.coxswain.trials.TrialFailed;
 import io.coxswain.trials.Workplace;
 import io.grpc.StatusRuntimeException;
 import picocli.CommandLine;
@@ -39,9 +38,10 @@ abstract class Trial {
     }
   }
 
-  static void requireAtLeast(String option, long value, long min) {
+  final void requireAtLeast(String option, long value, long min) {
     if (value < min) {
-      throw new TrialFailed("%s %d is less than %d".formatted(option, value, min));
+      throw new CommandLine.ParameterException(
+          new CommandLine(this), "%s %d is less than %d".formatted(option, value, min));
     }
   }
 }
