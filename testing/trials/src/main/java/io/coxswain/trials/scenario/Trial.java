@@ -1,5 +1,6 @@
 package io.coxswain.trials.scenario;
 
+import com.google.common.base.Throwables;
 import io.coxswain.harness.HarnessFailure;
 import io.coxswain.trials.Report;
 import io.coxswain.trials.Workplace;
@@ -30,10 +31,11 @@ abstract class Trial {
       System.err.printf("%s%n%s", invalid.getMessage(), command.getHelp().fullSynopsis());
       System.exit(1);
     } catch (HarnessFailure | StatusRuntimeException failed) {
-      report.say("FAILED: %s%n%s".formatted(failed.getMessage(), advice()));
-      if (failed instanceof StatusRuntimeException) {
-        failed.printStackTrace();
-      }
+      String reason =
+          failed instanceof HarnessFailure
+              ? failed.getMessage()
+              : Throwables.getStackTraceAsString(failed);
+      report.say("FAILED: %s%n%s".formatted(reason, advice()));
       System.exit(1);
     }
   }
