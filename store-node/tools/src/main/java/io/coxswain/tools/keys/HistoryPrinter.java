@@ -9,10 +9,9 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Prints changes as they are found, one per line.
-public final class HistoryPrinter implements Consumer<KeyHistory.Change> {
+public final class HistoryPrinter {
   private static final String ROW = "%-10s  %-24s  %-12s  %-9s  %-12s  %s%s%n";
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
@@ -38,8 +37,7 @@ public final class HistoryPrinter implements Consumer<KeyHistory.Change> {
     return count;
   }
 
-  @Override
-  public void accept(KeyHistory.Change change) {
+  void print(KeyHistory.Change change) {
     boolean put = change.event().getType() == Event.EventType.PUT;
     String operation = put ? "put" : "delete";
     Optional<ByteString> value =
@@ -49,6 +47,10 @@ public final class HistoryPrinter implements Consumer<KeyHistory.Change> {
       case JSON -> printJson(change, operation, value);
     }
     count++;
+  }
+
+  /// @throws IllegalStateException if a line could not be written
+  void flush() {
     if (out.checkError()) {
       throw new IllegalStateException(
           "the history is incomplete because the output cannot be written");

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
-import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.cluster.backup.Replica;
+import io.coxswain.server.statemachine.apply.KeyChange;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -145,7 +145,7 @@ final class CountingCluster implements Source {
     }
 
     @Override
-    public void visitChangesAfter(long revision, Consumer<Event> visitor) {
+    public void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer) {
       throw new UnsupportedOperationException("this state has no keys");
     }
 

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.SnapshotResponse;
-import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.api.raftpb.EntryType;
 import io.coxswain.raft.Entry;
@@ -15,6 +14,7 @@ import io.coxswain.server.base.world.Disk;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.statemachine.apply.Callers;
+import io.coxswain.server.statemachine.apply.KeyChange;
 import io.coxswain.server.statemachine.apply.ReplayStarts;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
 import io.coxswain.server.statemachine.apply.WorkObserver;
@@ -22,7 +22,6 @@ import io.coxswain.server.statemachine.lease.LeaseRecords;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.watch.AppliedRevision;
 import io.coxswain.server.statemachine.watch.WatchFeed;
-import io.coxswain.server.storage.mvcc.ChangeCursor;
 import io.coxswain.server.storage.mvcc.HashAnswer;
 import io.coxswain.server.storage.mvcc.MvccStore;
 import io.coxswain.server.storage.mvcc.RangeQuery;
@@ -107,16 +106,19 @@ public final class LoadedSnapshot implements Replica {
   }
 
   @Override
-  public void visitChangesAfter(long revision, Consumer<Event> visitor) {
-    try (ChangeCursor changes = kv.history(Math.max(revision + 1, kv.compactedRevision()))) {
-      while (changes.next()) {
-        visitor.accept(changes.change().toEvent(false));
-      }
-    }
+  public void apply(List<ByteString> entries) throws IOException {
+    applyEntries(decode(entries));
+    finishCompaction(); // Otherwise a long replay would keep all its history on disk.
   }
 
   @Override
-  public void apply(List<ByteString> entries) throws IOException {
+  public void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer)
+      throws IOException {
+    state.applyObserved(decode(entries), observer);
+    finishCompaction();
+  }
+
+  private List<Entry> decode(List<ByteString> entries) throws IOException {
     List<Entry> group = new ArrayList<>();
     for (ByteString data : entries) {
       long index = index() + group.size() + 1;
@@ -127,8 +129,7 @@ public final class LoadedSnapshot implements Replica {
         throw new IOException("entry %d cannot be read".formatted(index), damaged);
       }
     }
-    applyEntries(group);
-    finishCompaction(); // Otherwise a long replay would keep all its history on disk.
+    return group;
   }
 
   void applyEntries(List<Entry> entries) {

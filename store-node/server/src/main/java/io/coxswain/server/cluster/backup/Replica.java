@@ -2,8 +2,8 @@ package io.coxswain.server.cluster.backup;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.HashKVResponse;
-import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.statemachine.apply.KeyChange;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,11 +35,13 @@ public interface Replica extends Closeable {
   /// @param rangeEnd as in etcd's `RangeRequest`
   void visitKeys(ByteString key, ByteString rangeEnd, Predicate<KeyValue> visitor);
 
-  /// Visits the uncompacted changes after a revision, as a watcher would receive them.
-  void visitChangesAfter(long revision, Consumer<Event> visitor);
-
   /// Applies the entries that follow [#index()], as the members did.
   void apply(List<ByteString> entries) throws IOException;
+
+  /// Like [#apply(List)], and reports each change of a key in order.
+  ///
+  /// @param observer must not throw
+  void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer) throws IOException;
 
   /// Writes the state as etcd's snapshot file.
   void save(OutputStream file) throws IOException;

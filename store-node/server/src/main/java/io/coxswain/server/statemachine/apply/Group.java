@@ -34,6 +34,7 @@ final class Group implements AutoCloseable {
   private AnswerSpace responseSpace = AnswerSpace.NONE;
   private Caller caller = Caller.MEMBER;
   private Runnable onFirstChunk = () -> {};
+  private Consumer<Change> onChange = _ -> {};
   private long index;
   private boolean chunked;
   private long lastRevision;
@@ -90,6 +91,11 @@ final class Group implements AutoCloseable {
   /// Sets a callback that runs before the first chunk of the current entry is written.
   void onFirstChunk(Runnable action) {
     onFirstChunk = action;
+  }
+
+  /// Sets a callback that receives each change of the current request.
+  void onChange(Consumer<Change> action) {
+    onChange = action;
   }
 
   /// Ends the current entry, and adds the size of its response to the group's size.
@@ -160,6 +166,7 @@ final class Group implements AutoCloseable {
         firstRevision = Math.min(firstRevision, change.keyValue().getModRevision());
         bytes += change.unwrittenBytes();
         chunkBytes += change.unwrittenBytes();
+        onChange.accept(change);
       }
 
       @Override

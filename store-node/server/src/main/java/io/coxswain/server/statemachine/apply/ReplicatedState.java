@@ -33,6 +33,8 @@ import io.coxswain.server.storage.mvcc.KvWrites;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Implements the state machine on top of a state store.
 ///
@@ -81,6 +83,8 @@ public final class ReplicatedState implements StateMachine {
 
   /// The metadata including unpublished entries. Equals [#appliedMetadata] between groups.
   private AppliedMetadata working;
+
+  private @Nullable Consumer<KeyChange> changeObserver;
 
   private ReplicatedState(StateStore store, KvWrites kv, Neighbours collaborators, Loaded loaded) {
     this.store = store;
@@ -216,6 +220,15 @@ public final class ReplicatedState implements StateMachine {
     return outcomes;
   }
 
+  /// Applies all entries, and reports each change as it is made. The MVCC history is no substitute, because an entry of a standby or an import can compact its own changes.
+  ///
+  /// @param observer must not throw
+  public void applyObserved(List<Entry> entries, Consumer<KeyChange> observer) {
+    changeObserver = observer;
+    var _ = applyAll(entries);
+    changeObserver = null;
+  }
+
   /// Writes and publishes the entries applied since the last call, if there are any.
   private void publish(Group group) {
     if (working.index() == appliedMetadata.index()) {
@@ -317,6 +330,11 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private Result applyCommand(Command command, Group group) {
+    Consumer<KeyChange> observer = changeObserver;
+    if (observer != null) {
+      group.onChange(change ->
+          observer.accept(KeyChange.of(change, group.caller(), command, imports.isFollowing())));
+    }
     return switch (command) {
       case Command.Put(var request) -> keys.put(request, group);
       case Command.DeleteRange(var request) -> keys.deleteRange(request, group);
