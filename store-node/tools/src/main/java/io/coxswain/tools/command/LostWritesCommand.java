@@ -40,7 +40,7 @@ final class LostWritesCommand implements Callable<Integer> {
     }
     if (lost.compactedBefore() != 0) {
       return Commands.fail(
-          "revisions %d to %d are lost, but those below %d are compacted and not listed; compare the keys of both clusters"
+          "revisions %d to %d are lost, but those below %d are compacted, so the list has only the last of their changes to each key"
               .formatted(lost.first(), lost.last(), lost.compactedBefore()));
     }
     System.err.println(
@@ -52,9 +52,10 @@ final class LostWritesCommand implements Callable<Integer> {
 
   private String line(Event event) {
     boolean put = event.getType() == Event.EventType.PUT;
-    return "%d %s %s%s"
+    long revision = event.getKv().getModRevision();
+    return "%s %s %s%s"
         .formatted(
-            event.getKv().getModRevision(),
+            revision == 0 ? "?" : String.valueOf(revision),
             put ? "put" : "delete",
             KeyText.name(event.getKv().getKey()),
             put && values ? " " + KeyText.value(event.getKv().getValue()) : "");

@@ -36,7 +36,7 @@ public final class LostWrites {
 
   /// The revisions from `first` to `last` are lost.
   ///
-  /// @param compactedBefore the changes below this revision could not be listed; 0 if all were
+  /// @param compactedBefore below this revision, only the last change of each key was listed; 0 if all changes were
   public record Range(long first, long last, long compactedBefore) {}
 
   private LostWrites(long first, long last, Consumer<Event> events) {
@@ -45,7 +45,7 @@ public final class LostWrites {
     this.events = events;
   }
 
-  public static Range list(Cluster promoted, GrpcCluster fenced, Consumer<Event> events)
+  public static Range list(GrpcCluster promoted, GrpcCluster fenced, Consumer<Event> events)
       throws IOException {
     Promotion promotion = promoted.describe().getState().getPromotion();
     if (!promotion.getForced()) {
@@ -73,11 +73,15 @@ public final class LostWrites {
     LostWrites lost = new LostWrites(first, old.getRevision(), events);
     while (lost.next <= lost.last) {
       var _ = fenced.call(lost::watch);
+      if (lost.next < lost.compactedBefore) {
+        new CompactedChanges(promoted, first, lost.compactedBefore, events).list(fenced);
+        lost.next = lost.compactedBefore;
+      }
     }
     return new Range(first, lost.last, lost.compactedBefore);
   }
 
-  /// Reports events until the last revision, or skips ahead to the compacted revision. Returns the
+  /// Reports events until the last revision, or until it meets a compaction. Returns the
   /// next revision to watch.
   private long watch(Channel member) throws IOException {
     BlockingClientCall<WatchRequest, WatchResponse> call =
@@ -96,7 +100,6 @@ public final class LostWrites {
         WatchResponse response = read(call);
         if (response.getCompactRevision() != 0) {
           compactedBefore = response.getCompactRevision();
-          next = compactedBefore;
           break;
         }
         handleResponse(response);

@@ -4,11 +4,15 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.etcd.AuthEnableRequest;
 import io.coxswain.api.etcd.AuthRoleAddRequest;
 import io.coxswain.api.etcd.AuthUserAddRequest;
 import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
+import io.coxswain.api.etcd.CompactionRequest;
+import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.LeaseKeepAliveRequest;
@@ -27,6 +31,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -87,6 +92,94 @@ class StandbyIT {
       assertThat(west.pairs("key", "kez")).containsEntry("key", "before");
       standby("lost-writes", west, survivor, "--values").succeedsWith(reused + " put key after\n");
     }
+  }
+
+  @Test
+  void aCompactionHidesNeitherReplayedNorLostWrites() throws Exception {
+    try (ProcessCluster eastSite = site("east");
+        ProcessCluster westSite = site("west")) {
+      MemberProcess east = eastSite.member("east");
+      MemberProcess west = westSite.member("west");
+      eastSite.start();
+      east.await("feature level 3", () -> east.content().featureLevel() >= 3);
+      enableAuth(east);
+      // More than one page of the comparison.
+      LongStream.range(0, 510).forEach(number -> east.put("kept/" + number, ""));
+      List.of("a", "changed", "m", "z").forEach(key -> east.put(key, "old"));
+      seed(west, east);
+      listsReplayedWrites(east, west);
+      listsCompactedLostWrites(east, west);
+    }
+  }
+
+  private void listsReplayedWrites(MemberProcess east, MemberProcess west) throws Exception {
+    Path home = Files.createDirectory(directory.resolve("agent"));
+    String storage = "--storage=" + Files.createDirectory(home.resolve("storage"));
+    String scratch = "--scratch=" + home;
+    List<String> run =
+        List.of(
+            "backup",
+            "run",
+            storage,
+            scratch,
+            "--endpoints=" + west.clientUrl(),
+            "--credentials=" + directory);
+    try (var agent = new HelperProcess<>(home, AgentReport.getDefaultInstance(), run)) {
+      agent.await(report -> report.getBackupsCount() > 0);
+      east.put("k", "1");
+      delete(east, "k");
+      compact(east, east.put("other", ""));
+      long last = east.put("k", "2");
+      try (var _ = replicator(west, east)) {
+        west.await("to catch up", () -> west.status().getHeader().getRevision() == last);
+      }
+      long replayed = Instant.now().getEpochSecond();
+      agent.await(report -> report.getRestorableUntil().getSeconds() > replayed);
+    }
+    String history =
+        new CommandRunner(directory)
+            .run(List.of("backup", "history", "k", storage, scratch))
+            .output();
+    assertThat(history.lines().filter(line -> line.endsWith(" k")))
+        .map(line -> line.replaceFirst(".*Z +", "").replaceAll(" +", " "))
+        .containsExactly("root put put k", "root delete delete k", "root put put k");
+  }
+
+  private void listsCompactedLostWrites(MemberProcess east, MemberProcess west) throws Exception {
+    long created = east.put("created", "1");
+    east.put("changed", "1");
+    long changed = east.put("changed", "2");
+    List.of("a", "m", "z").forEach(key -> delete(east, key));
+    long compacted = east.put("edge", "1");
+    compact(east, compacted);
+    east.put("changed", "3");
+    standby("promote", west, east, "--force").succeedsWith("The other cluster is fenced.");
+    west.put("only-west", "1");
+
+    CommandRunner.Run lost = standby("lost-writes", west, east, "--values");
+
+    lost.failsWith("those below %d are compacted".formatted(compacted));
+    assertThat(lost.output().lines().filter(line -> line.matches("\\S+ (put|delete) .*")))
+        .containsExactly(
+            "? delete a",
+            changed + " put changed 2",
+            created + " put created 1",
+            "? delete m",
+            "? delete z",
+            compacted + " put edge 1",
+            (compacted + 1) + " put changed 3");
+  }
+
+  private static void delete(MemberProcess member, String key) {
+    var _ =
+        member
+            .kv()
+            .deleteRange(
+                DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+  }
+
+  private static void compact(MemberProcess member, long revision) {
+    var _ = member.kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
   }
 
   private void followsThePrimary(

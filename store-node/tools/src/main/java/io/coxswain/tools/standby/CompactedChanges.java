@@ -1,0 +1,112 @@
+package io.coxswain.tools.standby;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.RangeResponse;
+import io.coxswain.api.etcd.RangeStreamResponse;
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.api.mvcc.KeyValue;
+import io.grpc.Channel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.function.Consumer;
+
+/// Finds the net effect of lost revisions that a fenced cluster has compacted, by comparing its keys with those of its successor. It reports in key order.
+final class CompactedChanges {
+  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+  private static final Comparator<ByteString> KEY_ORDER =
+      ByteString.unsignedLexicographicalComparator();
+  private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(30);
+  private static final int PAGE_KEYS = 500;
+
+  private final GrpcCluster promoted;
+  private final long first;
+  private final long compacted;
+  private final Consumer<Event> events;
+
+  /// The successor's next keys among those that both clusters had before the lost revisions.
+  private final Deque<ByteString> inherited = new ArrayDeque<>();
+
+  /// Empty after the last page.
+  private ByteString promotedFrom = ZERO;
+
+  /// Where the scan continues if it is repeated at another member.
+  private ByteString fencedFrom = ZERO;
+
+  /// @param first the first lost revision
+  /// @param compacted the fenced cluster's compacted revision, from which a watch lists the changes
+  /// @param events receives deletions with revision 0, because theirs is unknown
+  CompactedChanges(GrpcCluster promoted, long first, long compacted, Consumer<Event> events) {
+    this.promoted = promoted;
+    this.first = first;
+    this.compacted = compacted;
+    this.events = events;
+  }
+
+  void list(GrpcCluster fenced) throws IOException {
+    var _ = fenced.call(this::scan);
+    while (hasInherited()) {
+      reportDeletion(inherited.remove());
+    }
+  }
+
+  private ByteString scan(Channel fenced) throws IOException {
+    Iterator<RangeStreamResponse> chunks =
+        KVGrpc.newBlockingStub(fenced)
+            .withDeadlineAfter(SCAN_TIMEOUT)
+            .rangeStream(keysFrom(fencedFrom).setRevision(compacted).setSerializable(true).build());
+    while (chunks.hasNext()) {
+      for (KeyValue found : chunks.next().getRangeResponse().getKvsList()) {
+        compare(found);
+        fencedFrom = found.getKey().concat(ZERO);
+      }
+    }
+    return fencedFrom;
+  }
+
+  private void compare(KeyValue found) throws IOException {
+    while (hasInherited() && KEY_ORDER.compare(inherited.element(), found.getKey()) <= 0) {
+      ByteString key = inherited.remove();
+      if (!key.equals(found.getKey())) {
+        reportDeletion(key);
+      }
+    }
+    if (found.getModRevision() >= first && found.getModRevision() < compacted) {
+      events.accept(Event.newBuilder().setKv(found).build());
+    }
+  }
+
+  private void reportDeletion(ByteString key) {
+    events.accept(
+        Event.newBuilder()
+            .setType(Event.EventType.DELETE)
+            .setKv(KeyValue.newBuilder().setKey(key))
+            .build());
+  }
+
+  private boolean hasInherited() throws IOException {
+    while (inherited.isEmpty() && !promotedFrom.isEmpty()) {
+      RangeRequest request = keysFrom(promotedFrom).setKeysOnly(true).setLimit(PAGE_KEYS).build();
+      RangeResponse page =
+          promoted.call(member ->
+              KVGrpc.newBlockingStub(member).withDeadlineAfter(PAGE_TIMEOUT).range(request));
+      page.getKvsList().stream()
+          .filter(found -> found.getCreateRevision() < first)
+          .map(KeyValue::getKey)
+          .forEach(inherited::add);
+      promotedFrom =
+          page.getMore() ? page.getKvsList().getLast().getKey().concat(ZERO) : ByteString.EMPTY;
+    }
+    return !inherited.isEmpty();
+  }
+
+  private static RangeRequest.Builder keysFrom(ByteString key) {
+    return RangeRequest.newBuilder().setKey(key).setRangeEnd(ZERO);
+  }
+}
