@@ -19,7 +19,7 @@ import java.util.Set;
 /// As in etcd, a voter is healthy if it is the leader or has been connected to the leader for
 /// [#HEALTHY_SECONDS] without interruption. The strict checks are etcd's (`mayAddMember`,
 /// `mayRemoveMember` and `mayPromote` in `server/etcdserver/server.go`). In addition, a removal or
-/// promotion must leave a healthy quorum of the new configuration.
+/// promotion must leave a healthy quorum of the new configuration, and a removal must not leave only tie-breakers.
 public final class ReconfigCheck {
   /// How long a connection must have held to count as healthy (etcd's `HealthInterval`).
   public static final int HEALTHY_SECONDS = 5;
@@ -146,6 +146,9 @@ public final class ReconfigCheck {
       if (others.isEmpty() || (strict && !hasStartedQuorum(others, 0))) {
         return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
       }
+      if (strict && isLastToServeClients(member.get(), others)) {
+        return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
+      }
       int healthyAfter = healthyVoters() - (isHealthy(id) ? 1 : 0);
       if (strict && healthyAfter < Quorum.of(others.size())) {
         return new Verdict.Denied(WireError.UNHEALTHY);
@@ -158,6 +161,13 @@ public final class ReconfigCheck {
             new ConfigChangeContext(
                     id, List.of(), false, "", false, proposer.memberId(), proposer.requestId())
                 .encode()));
+  }
+
+  /// An unhealthy voter serves nobody, and its replacement starts with its removal.
+  private boolean isLastToServeClients(Member voter, List<Member> others) {
+    return !voter.isTieBreaker()
+        && isHealthy(voter.id())
+        && others.stream().allMatch(Member::isTieBreaker);
   }
 
   private Verdict checkUpdate(long id, List<String> peerUrls, Proposer proposer) {

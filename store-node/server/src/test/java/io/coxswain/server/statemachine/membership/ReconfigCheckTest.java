@@ -3,6 +3,7 @@ package io.coxswain.server.statemachine.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.site.Site;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.MemberId;
@@ -38,6 +39,13 @@ class ReconfigCheckTest {
 
   private ReconfigCheckTest voter(long id) {
     return member(id, false, "m" + id, LAST_INDEX, true);
+  }
+
+  private ReconfigCheckTest tieBreaker(long id) {
+    Member plain = voter(id).members.removeLast();
+    Site site = Site.newBuilder().setName("north").setRole(Site.Role.TIE_BREAKER).build();
+    members.add(new Member(id, plain.name(), plain.peerUrls(), List.of(), false, site));
+    return this;
   }
 
   private ReconfigCheckTest deadVoter(long id) {
@@ -222,5 +230,21 @@ class ReconfigCheckTest {
     role = RoleKind.FOLLOWER;
 
     assertDenied(judge(ADD_LEARNER), WireError.NOT_LEADER);
+  }
+
+  @Test
+  void theLastVoterThatServesClientsStays() {
+    voter(1).tieBreaker(2).member(3, true, "m3", LAST_INDEX, true);
+    assertDenied(judge(new Change.Remove(1)), WireError.MEMBER_NOT_ENOUGH_STARTED);
+    assertAllowed(judge(new Change.Remove(2)), ConfChange.Kind.REMOVE);
+
+    voter(4);
+    assertAllowed(judge(new Change.Remove(1)), ConfChange.Kind.REMOVE);
+  }
+
+  @Test
+  void tieBreakersMayRemoveAFailedVoter() {
+    tieBreaker(1).tieBreaker(2).deadVoter(3);
+    assertAllowed(judge(new Change.Remove(3)), ConfChange.Kind.REMOVE);
   }
 }
