@@ -54,6 +54,7 @@ public final class NodeWatch implements AutoCloseable {
                     Node.class,
                     client.getKubernetesSerialization(),
                     "metadata.labels",
+                    "metadata.deletionTimestamp",
                     "spec.unschedulable",
                     "spec.taints",
                     "status.conditions"))

@@ -22,7 +22,7 @@ public final class LeaderChoice {
         8,
         "the diagnosis marks %s as ineligible to lead",
         "fix the finding in status.timing.findings"),
-    CORDONED(4, "the node of %s is cordoned", "uncordon it"),
+    CORDONED(4, "the node of %s is cordoned or being drained", "uncordon it"),
     AVOIDED(2, "%s matches spec.leadership.avoid", "change spec.leadership"),
     ELSEWHERE(1, "%s is outside spec.leadership.preferredZones", "change spec.leadership");
 

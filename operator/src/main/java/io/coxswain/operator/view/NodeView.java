@@ -6,10 +6,11 @@ import io.fabric8.kubernetes.api.model.Taint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// One node of the Kubernetes cluster.
 ///
-/// @param cordoned whether the node is unschedulable, after `kubectl cordon` or during a drain
+/// @param cordoned whether the node is unschedulable, or is being drained or deleted by an autoscaler
 /// @param outOfService whether it has the out-of-service taint
 /// @param reachable whether its kubelet is posting status
 public record NodeView(
@@ -21,6 +22,10 @@ public record NodeView(
   /// The taint with which an administrator declares that a node is shut down and will stay down.
   public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
+  /// Autoscalers set these taints instead of cordoning: the cluster autoscaler, Karpenter, and Karpenter before 1.0.
+  private static final Set<String> DRAIN_TAINTS =
+      Set.of("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "karpenter.sh/disruption");
+
   private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
   public NodeView {
@@ -29,13 +34,15 @@ public record NodeView(
 
   public static NodeView of(Node node) {
     Optional<NodeSpec> spec = Optional.ofNullable(node.getSpec());
+    List<String> taints =
+        spec.map(NodeSpec::getTaints).orElse(List.of()).stream().map(Taint::getKey).toList();
     return new NodeView(
         node.getMetadata().getName(),
         Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of()),
-        spec.map(NodeSpec::getUnschedulable).orElse(false),
-        spec.map(NodeSpec::getTaints).orElse(List.of()).stream()
-            .map(Taint::getKey)
-            .anyMatch(OUT_OF_SERVICE::equals),
+        spec.map(NodeSpec::getUnschedulable).orElse(false)
+            || node.isMarkedForDeletion()
+            || taints.stream().anyMatch(DRAIN_TAINTS::contains),
+        taints.contains(OUT_OF_SERVICE),
         Optional.ofNullable(node.getStatus())
             .map(status -> status.getConditions())
             .orElse(List.of())

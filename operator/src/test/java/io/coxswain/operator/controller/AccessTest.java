@@ -56,6 +56,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The chart's rules are what the operator does: no more, no less.
 class AccessTest {
@@ -107,6 +109,37 @@ class AccessTest {
         .forEach(right -> needed.add(right.replace("patch ", "delete ")));
     assertThat(rules(Map.of("watchNamespaces[0]", "*"), "coxswain"))
         .containsExactlyInAnyOrderElementsOf(needed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          karpenter.sh/disrupted,               creationTimestamp, true
+          karpenter.sh/disruption,              creationTimestamp, true
+          ToBeDeletedByClusterAutoscaler,       creationTimestamp, true
+          DeletionCandidateOfClusterAutoscaler, creationTimestamp, false
+          dedicated,                            creationTimestamp, false
+          dedicated,                            deletionTimestamp, true
+          """)
+  void aDrainByAnAutoscalerCountsAsACordon(String taint, String timestamp, boolean cordoned)
+      throws IOException {
+    try (RecordingApiServer server = new RecordingApiServer();
+        KubernetesClient client = server.client();
+        NodeWatch nodes = new NodeWatch(client, () -> 0)) {
+      server.answer(
+          "nodes",
+          """
+          {"metadata":{"name":"n1","resourceVersion":"1","%s":"2026-01-01T00:00:00Z"},
+           "spec":{"taints":[{"key":"%s","effect":"NoSchedule"}]}}
+          """
+              .formatted(timestamp, taint));
+      server.clusters().add("config", "\"spec\":{\"storage\":{\"size\":\"1Gi\"}}");
+      nodes.start().toCompletableFuture().join();
+      assertThat(observe(client, nodes).nodes().values())
+          .extracting(NodeView::cordoned)
+          .containsExactly(cordoned);
+    }
   }
 
   @Test

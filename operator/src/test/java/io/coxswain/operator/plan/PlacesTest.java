@@ -82,7 +82,7 @@ class PlacesTest {
     assertThat(acts(20))
         .singleElement()
         .asString()
-        .endsWith("the node of %s is cordoned".formatted(podOn("a1")));
+        .endsWith("the node of %s is cordoned or being drained".formatted(podOn("a1")));
   }
 
   @Test
