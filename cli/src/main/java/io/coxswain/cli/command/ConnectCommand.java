@@ -54,10 +54,10 @@ final class ConnectCommand extends Subcommand {
       ClusterNames names = cluster.names();
       SiteSpec site = cluster.resource().getSpec().site();
       String root = names.userSecret(UserSpec.ROOT);
-      // Only the owner site has the root password.
+      // Only the owner site has the root password, and a standby has none before its promotion.
       Map<String, String> credentials =
           cluster.credentials(
-              site == null
+              site == null && cluster.resource().getSpec().standby() == null
                   ? List.of(root, names.clientSecret())
                   : List.of(root, names.operatorSecret(), names.clientSecret()));
       ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);

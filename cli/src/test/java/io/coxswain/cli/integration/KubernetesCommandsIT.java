@@ -376,4 +376,19 @@ class KubernetesCommandsIT {
     assertThat(cli.run("connect", "config", "--user=app", "--", "true").error())
         .contains("the Secret config-user-app does not exist");
   }
+
+  @Test
+  void connectUsesTheOperatorsCertificateOnAStandbyWithoutARootSecret() throws IOException {
+    cluster.requireTls();
+    cluster.update(
+        "spec: {standby: {remoteEndpoints: ['https://east'], credentialsSecretName: east}}");
+    var operator = members.certificateOf("root");
+    cluster.secret("config-operator-tls", operator);
+    cluster.secret("config-client-tls", members.certificateOf("app"));
+    Path used = directory.resolve("used.crt");
+
+    cli.run("connect", "config", "--", "sh", "-c", "cp $ETCDCTL_CERT " + used).ok();
+
+    assertThat(Files.readString(used)).isEqualTo(operator.get("tls.crt"));
+  }
 }
