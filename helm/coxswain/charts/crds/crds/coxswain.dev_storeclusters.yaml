@@ -460,11 +460,14 @@ spec:
                       \ during the switchover."
                     items:
                       maxLength: 253
-                      pattern: "^https?://[^\\s,$]+$"
                       type: "string"
                     maxItems: 16
                     minItems: 1
                     type: "array"
+                    x-kubernetes-validations:
+                    - message: "each endpoint must be one http or https URL, such\
+                        \ as https://etcd.example.com:2379"
+                      rule: "self.all(item, item.matches(r'^https?://[^\\s,$]+$'))"
                   learner:
                     description: "Experimental. Replicates as a learner of etcd 3.6\
                       \ or 3.7 instead of as a client, so that users can change during\
@@ -475,8 +478,11 @@ spec:
                           \ It must route to port 2380 of the Service NAME-import.\
                           \ Default: that Service's in-cluster DNS name."
                         maxLength: 253
-                        pattern: "^https?://[^\\s,$]+$"
                         type: "string"
+                        x-kubernetes-validations:
+                        - message: "peerURL must be one http or https URL, such as\
+                            \ https://importer.example.com:2380"
+                          rule: "self.matches(r'^https?://[^\\s,$]+$')"
                       secretName:
                         description: "A Secret with ca.crt, tls.crt and tls.key. Required\
                           \ if etcd uses peer TLS."
@@ -922,6 +928,16 @@ spec:
                   \ several Kubernetes clusters. Requires tls and version 0.3, and\
                   \ cannot be removed. See docs/sites.md."
                 properties:
+                  evictions:
+                    description: "When this site's PodDisruptionBudget allows an eviction.\
+                      \ DuringTurn: only after the operator has seen a drain and taken\
+                      \ the site's turn. WhileHealthy: also while no site has the\
+                      \ turn, which AKS and Gatekeeper require; simultaneous drains\
+                      \ in two sites can then interrupt the quorum. Default: DuringTurn."
+                    enum:
+                    - "DuringTurn"
+                    - "WhileHealthy"
+                    type: "string"
                   join:
                     description: "The running cluster to join. A StoreCluster with\
                       \ join never bootstraps a cluster of its own. kubectl coxswain\
@@ -939,11 +955,14 @@ spec:
                         description: "Peer URLs of members in other sites."
                         items:
                           maxLength: 253
-                          pattern: "^https://[-A-Za-z0-9.]+:[0-9]{1,5}$"
                           type: "string"
                         maxItems: 16
                         minItems: 1
                         type: "array"
+                        x-kubernetes-validations:
+                        - message: "each of site.join.endpoints must be an https URL\
+                            \ with a port and no path, such as https://config-0.east.example.com:2380"
+                          rule: "self.all(item, item.matches(r'^https://[-A-Za-z0-9.]+:[0-9]{1,5}$'))"
                     required:
                     - "endpoints"
                     type: "object"
@@ -971,8 +990,12 @@ spec:
                       \ {member} is the pod's name and {ordinal} its number. A running\
                       \ member gets a changed URL only after it has responded there."
                     maxLength: 253
-                    pattern: "^https://[-a-z0-9.{}]+:[0-9]*(\\{ordinal\\})?$"
                     type: "string"
+                    x-kubernetes-validations:
+                    - message: "site.peerURL must be a lowercase https URL with a\
+                        \ port and no path, such as https://{member}.west.example.com:2380"
+                      rule: "self.matches(r'^https://[-a-z0-9.{}]+:[0-9]*(\\{ordinal\\\
+                        })?$')"
                   role:
                     description: "Full: the members serve clients, and lead if that\
                       \ gives the fastest writes. Preferred: the leader is placed\
@@ -1113,11 +1136,14 @@ spec:
                       \ must use https."
                     items:
                       maxLength: 253
-                      pattern: "^https://[^\\s,$]+$"
                       type: "string"
                     maxItems: 16
                     minItems: 1
                     type: "array"
+                    x-kubernetes-validations:
+                    - message: "each of standby.remoteEndpoints must be one https\
+                        \ URL, such as https://config.east.example.com:2379"
+                      rule: "self.all(item, item.matches(r'^https://[^\\s,$]+$'))"
                 required:
                 - "credentialsSecretName"
                 - "remoteEndpoints"
@@ -1420,12 +1446,16 @@ spec:
                       \ names are included automatically."
                     items:
                       maxLength: 253
-                      pattern: "^((\\*\\.)?([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?\\\
-                        .)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])\\\
-                        .){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$"
                       type: "string"
                     maxItems: 20
                     type: "array"
+                    x-kubernetes-validations:
+                    - message: "each of tls.hosts must be a DNS name or an IPv4 address,\
+                        \ such as config.example.com, *.example.com or 192.0.2.1;\
+                        \ for an IPv6 address, use a DNS name"
+                      rule: "self.all(item, item.matches(r'^((\\*\\.)?([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?\\\
+                        .)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])\\\
+                        .){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$'))"
                   peer:
                     description: "Source of the certificate that members present to\
                       \ each other. Default: the operator issues it."

@@ -38,7 +38,7 @@ final class ClusterRows {
         refused(
             "TLS under an address that is none",
             "storage: {size: 1Gi}\ntls: {hosts: [10.1.2.300]}",
-            SCHEMA),
+            Messages.TLS_HOSTS),
         accepted("no members", "replicas: 0\nstorage: {size: 1Gi}"),
         refused("fewer members than none", "replicas: -1\nstorage: {size: 1Gi}", SCHEMA),
         refused("eleven members", "replicas: 11\nstorage: {size: 1Gi}", SCHEMA),
@@ -140,7 +140,10 @@ final class ClusterRows {
     return Stream.of(
         accepted("a standby", standby + "tls: {}"),
         refused("a standby without TLS", standby, Messages.STANDBY_NEEDS_TLS),
-        refused("a plaintext primary", standby.replace("https", "http") + "tls: {}", SCHEMA),
+        refused(
+            "a plaintext primary",
+            standby.replace("https", "http") + "tls: {}",
+            Messages.STANDBY_ENDPOINTS),
         refused(
             "a restored standby",
             standby + "tls: {}\nrestore: {}",

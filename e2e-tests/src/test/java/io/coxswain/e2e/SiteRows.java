@@ -25,8 +25,14 @@ final class SiteRows {
         accepted("a site of two", site(WEST) + "replicas: 2"),
         accepted("a port for each member", peerUrl("https://west:3238{ordinal}")),
         refused("one URL for all members", peerUrl("https://west:2380"), Messages.SITE_PEER_URL),
-        refused("a plaintext peer URL", peerUrl("http://{member}.west:2380"), SCHEMA),
-        refused("a peer URL without a port", peerUrl("https://{member}.west"), SCHEMA),
+        refused(
+            "a plaintext peer URL",
+            peerUrl("http://{member}.west:2380"),
+            Messages.SITE_PEER_URL_FORM),
+        refused(
+            "a peer URL without a port",
+            peerUrl("https://{member}.west"),
+            Messages.SITE_PEER_URL_FORM),
         refused("a site without a peer URL", site("name: west"), REQUIRED),
         refused("an unknown role", site(JOINS + ", role: Witness"), ENUM),
         refused("a join without endpoints", site(WEST + ", join: {endpoints: []}"), SCHEMA),

@@ -157,6 +157,22 @@ public final class Messages {
   public static final String SITE_PEER_URL =
       "site.peerURL must give each member its own https URL with a port, by {member} or {ordinal},"
           + " such as https://{member}.west.example.com:2380";
+  public static final String SITE_PEER_URL_FORM =
+      "site.peerURL must be a lowercase https URL with a port and no path, such as"
+          + " https://{member}.west.example.com:2380";
+  public static final String SITE_JOIN_ENDPOINTS =
+      "each of site.join.endpoints must be an https URL with a port and no path, such as"
+          + " https://config-0.east.example.com:2380";
+  public static final String STANDBY_ENDPOINTS =
+      "each of standby.remoteEndpoints must be one https URL, such as"
+          + " https://config.east.example.com:2379";
+  public static final String TLS_HOSTS =
+      "each of tls.hosts must be a DNS name or an IPv4 address, such as config.example.com,"
+          + " *.example.com or 192.0.2.1; for an IPv6 address, use a DNS name";
+  public static final String IMPORT_ENDPOINTS =
+      "each endpoint must be one http or https URL, such as https://etcd.example.com:2379";
+  public static final String IMPORT_PEER_URL =
+      "peerURL must be one http or https URL, such as https://importer.example.com:2380";
   public static final String SITE_NEEDS_TLS =
       "site requires tls without allowPlaintext, because traffic between sites must be encrypted";
   public static final String SITE_STAYS =

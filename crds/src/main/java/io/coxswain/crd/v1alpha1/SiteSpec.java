@@ -32,14 +32,20 @@ import org.jspecify.annotations.Nullable;
 public record SiteSpec(
     @JsonPropertyDescription("Name of this site, such as west. Immutable.")
         @Required
-        @Size(max = 63) @Pattern(NAME) String name,
+        @Size(max = 63)
+        @Pattern(NAME)
+        String name,
     @JsonPropertyDescription(
             "The URL at which the members and operators of all sites reach port 2380 of a member"
                 + " here, such as https://{member}.west.example.com:2380. {member} is the pod's"
                 + " name and {ordinal} its number. A running member gets a changed URL only after"
                 + " it has responded there.")
         @Required
-        @Size(max = 253) @Pattern("^https://[-a-z0-9.{}]+:[0-9]*(\\{ordinal\\})?$") String peerURL,
+        @Size(max = 253)
+        @ValidationRule(
+            value = "self.matches(r'" + PEER_URL + "')",
+            message = Messages.SITE_PEER_URL_FORM)
+        String peerURL,
     @JsonPropertyDescription(
             "Full: the members serve clients, and lead if that gives the fastest writes. Preferred:"
                 + " the leader is placed here. TieBreaker: the members vote and store all data, but"
@@ -49,7 +55,9 @@ public record SiteSpec(
             "A DNS name that the peer certificates of all sites contain; it need not resolve."
                 + " Default: NAME-peers.NAMESPACE.svc of this StoreCluster. A joining site uses the"
                 + " value of the first site. Immutable.")
-        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String peerCertificateName,
+        @Size(max = 253)
+        @Pattern(CertificateSourceSpec.OBJECT_NAME)
+        @Nullable String peerCertificateName,
     @JsonPropertyDescription(
             "The running cluster to join. A StoreCluster with join never bootstraps a cluster of"
                 + " its own. kubectl coxswain add-site prints it.")
@@ -57,9 +65,38 @@ public record SiteSpec(
     @JsonPropertyDescription(
             "Removes this site's members from the cluster, one at a time, as a scale-in does. Set"
                 + " it and wait before you delete the StoreCluster. Default: false.")
-        @Nullable Boolean leave)
+        @Nullable Boolean leave,
+    @JsonPropertyDescription(
+            "When this site's PodDisruptionBudget allows an eviction. DuringTurn: only after the"
+                + " operator has seen a drain and taken the site's turn. WhileHealthy: also while"
+                + " no site has the turn, which AKS and Gatekeeper require; simultaneous drains in"
+                + " two sites can then interrupt the quorum. Default: DuringTurn.")
+        @Nullable Evictions evictions)
     implements SiteSpecBuilder.With {
   static final String NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
+  static final String PEER_URL = "^https://[-a-z0-9.{}]+:[0-9]*(\\{ordinal\\})?$";
+  static final String JOIN_URL = "^https://[-A-Za-z0-9.]+:[0-9]{1,5}$";
+
+  /// @deprecated Use [SiteSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public SiteSpec(
+      String name,
+      String peerURL,
+      @Nullable Role role,
+      @Nullable String peerCertificateName,
+      @Nullable Join join,
+      @Nullable Boolean leave) {
+    this(name, peerURL, role, peerCertificateName, join, leave, null);
+  }
+
+  /// When a site's PodDisruptionBudget allows an eviction that the quorum can afford.
+  public enum Evictions {
+    @JsonProperty("DuringTurn")
+    DURING_TURN,
+    @JsonProperty("WhileHealthy")
+    WHILE_HEALTHY
+  }
 
   /// The role of a site's members.
   public enum Role {
@@ -78,12 +115,18 @@ public record SiteSpec(
   public record Join(
       @JsonPropertyDescription("Peer URLs of members in other sites.")
           @Required
-          @Size(min = 1, max = 16) List<@Size(max = 253) @Pattern("^https://[-A-Za-z0-9.]+:[0-9]{1,5}$") String> endpoints,
+          @Size(min = 1, max = 16)
+          @ValidationRule(
+              value = "self.all(item, item.matches(r'" + JOIN_URL + "'))",
+              message = Messages.SITE_JOIN_ENDPOINTS)
+          List<@Size(max = 253) String> endpoints,
       @JsonPropertyDescription(
               "A Secret with a peer certificate of another site: ca.crt, tls.crt and tls.key. The"
                   + " operator uses it until the other sites trust this site's own CA. Delete the"
                   + " Secret after the join.")
-          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String credentialsSecretName)
+          @Size(max = 253)
+          @Pattern(CertificateSourceSpec.OBJECT_NAME)
+          @Nullable String credentialsSecretName)
       implements SiteSpecJoinBuilder.With {}
 
   /// The role, with the default filled in.

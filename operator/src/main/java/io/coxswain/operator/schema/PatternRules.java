@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// `pattern` where the message should give an example.
 final class PatternRules {
   private static final Pattern RULE =
-      Pattern.compile("self(?:\\.all\\(item, item)?\\.matches\\('(?<expression>[^']*)'\\)\\)?");
+      Pattern.compile("self(?:\\.all\\(item, item)?\\.matches\\(r?'(?<expression>[^']*)'\\)\\)?");
 
   private PatternRules() {}
 
