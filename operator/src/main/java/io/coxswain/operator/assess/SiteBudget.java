@@ -1,6 +1,7 @@
 package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.assess.membership.ConnectedQuorum;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.membership.QuorumMath;
@@ -14,15 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The `minAvailable` of one site's PodDisruptionBudget. Kubernetes sees only this site's pods, so the budget allows no eviction except
-/// during the site's turn.
+/// during the site's turn. With `spec.site.evictions: WhileHealthy`, it is also open between turns.
 public final class SiteBudget {
   private SiteBudget() {}
 
   public static int minAvailable(ClusterView view) {
     return Health.of(view)
-        .filter(_ -> Sites.hasOpenTurn(view))
-        .map(health -> Math.max(duringTurn(view, health), ConnectedQuorum.minAvailable(view)))
-        .orElseGet(() -> outsideTurn(view));
+        .filter(
+            _ -> Sites.hasOpenTurn(view) || (opensBetweenTurns(view) && Sites.turn(view).isEmpty()))
+        .map(health -> Math.max(whileOpen(view, health), ConnectedQuorum.minAvailable(view)))
+        .orElseGet(() -> whileClosed(view));
   }
 
   /// Whether Kubernetes enforces [#minAvailable].
@@ -30,13 +32,26 @@ public final class SiteBudget {
     return view.sites().minAvailable().equals(Optional.of(minAvailable(view)));
   }
 
-  private static int outsideTurn(ClusterView view) {
+  /// Whether the site must have no budget. Gatekeeper rejects a StatefulSet with no replicas under any `minAvailable`, which would keep the site from joining or leaving.
+  public static boolean isOmitted(ClusterView view) {
+    return opensBetweenTurns(view)
+        && Sites.localMembers(view).isEmpty()
+        && (view.confirmedLeader().isPresent() || view.pods().isEmpty());
+  }
+
+  private static boolean opensBetweenTurns(ClusterView view) {
+    return view.site()
+        .filter(site -> site.evictions() == SiteSpec.Evictions.WHILE_HEALTHY)
+        .isPresent();
+  }
+
+  private static int whileClosed(ClusterView view) {
     return Math.max(
         view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 
   /// One voter may be down here, if the healthy voters of all sites form a quorum without it.
-  private static int duringTurn(ClusterView view, Health health) {
+  private static int whileOpen(ClusterView view, Health health) {
     Map<String, MemberReport.Listed> local = view.membersByPod();
     // A learner counts from just before its promotion.
     Set<MemberId> voters = new HashSet<>(health.voters());

@@ -1,6 +1,7 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.assess.SiteBudget;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.membership.LastKnownList;
 import io.coxswain.operator.assess.volume.LostData;
@@ -65,7 +66,10 @@ public record DesiredObjects(
     if (view.specProblems().isEmpty()) {
       addFromSpec(view, settings, wanted, surplus);
     }
-    if (Sites.isMultiSite(view)) {
+    if (Sites.isMultiSite(view) && SiteBudget.isOmitted(view)) {
+      findOwned(view, "PodDisruptionBudget", view.names().disruptionBudget())
+          .ifPresent(surplus::add);
+    } else if (Sites.isMultiSite(view)) {
       wanted.add(DisruptionBudgets.ofSite(view));
     } else {
       OptionalInt voters = DisruptionBudgets.voters(view, genesis);
