@@ -137,11 +137,16 @@ public final class SitePoll {
         .filter(MemberReport.Listed::hasStarted)
         .flatMap(member ->
             view.podOf(member)
-                .map(pod ->
-                    Stream.of(SiteUrls.desiredUrl(view, pod))
-                        .filter(url -> !member.peerUrls().contains(url)))
+                .map(pod -> unverifiedUrls(pod, member))
                 .orElseGet(() -> member.peerUrls().stream().limit(1)))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /// The URL that a local member is about to get, and that of a learner.
+  private Stream<String> unverifiedUrls(String pod, MemberReport.Listed member) {
+    return Stream.concat(
+        Stream.of(SiteUrls.desiredUrl(view, pod)).filter(url -> !member.peerUrls().contains(url)),
+        member.peerUrls().stream().limit(1).filter(_ -> member.learner()));
   }
 
   private void pollUrls(Set<String> urls, SecretView certificate, Round round) {

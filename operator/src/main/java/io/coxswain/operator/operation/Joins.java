@@ -4,6 +4,7 @@ import io.coxswain.api.retry.Backoff;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.OperationStatus.FailedJoins;
 import io.coxswain.operator.assess.PodTrouble;
+import io.coxswain.operator.assess.membership.UnreachableLearner;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
@@ -59,9 +60,10 @@ public final class Joins {
     return join.withStartedAt(Operations.timestamp(view.now())).withAttempts(0).withLeaving(null);
   }
 
-  /// Why a learner has not joined, from its pod's state.
+  /// Why a learner has not joined.
   public static String failureReason(ClusterView view, String pod) {
-    return PodTrouble.of(view, pod)
+    return UnreachableLearner.describe(view)
+        .or(() -> PodTrouble.of(view, pod))
         .or(() ->
             Optional.ofNullable(view.pods().get(pod))
                 .flatMap(PodView::lastError)

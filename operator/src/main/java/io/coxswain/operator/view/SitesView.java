@@ -12,7 +12,7 @@ import java.util.Optional;
 ///
 /// @param record the record that the sites share. It is current if the leader is confirmed, and
 ///     otherwise the newest that a member reported.
-/// @param answers status responses by peer URL, from members in other sites and from the URLs that
+/// @param answers status responses by peer URL, from members in other sites, a local learner and the URLs that
 ///     local members are about to get
 /// @param remoteLeader the leader's peer port, if it is in another site
 /// @param invited whether the other sites responded only to the certificate of `spec.site.join`

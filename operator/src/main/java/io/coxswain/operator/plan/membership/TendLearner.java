@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.membership.UnreachableLearner;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Promotes a learner once the leader's match index shows that it has caught up. Removes a learner
-/// that is inactive after the join deadline, because it would block all later changes.
+/// that is inactive or unreachable after the join deadline, because it would block all later changes.
 public final class TendLearner implements Rule {
   /// How long a learner must stay caught up. A single observation may fall into a pause in the
   /// writes.
@@ -40,11 +41,17 @@ public final class TendLearner implements Rule {
     }
     String pod = learner.get().getKey();
     MemberReport.Listed member = learner.get().getValue();
-    if (hasStayedCaughtUp(situation.view(), member)) {
-      return Optional.of(promote(situation, pod, member));
+    if (hasStayedCaughtUp(situation.view(), member, CAUGHT_UP_FOR_MILLIS)) {
+      return Optional.of(
+          UnreachableLearner.describe(situation.view())
+              .map(why -> awaitRoute(situation, pod, member, why))
+              .orElseGet(() -> promote(situation, pod, member)));
     }
+    // An active learner is kept however long it takes, because a replacement would start from
+    // scratch.
     return Optional.of(
         removeIfOverdue(situation, pod, member)
+            .filter(_ -> !isRecentlyActive(situation.view(), member))
             .orElseGet(() -> {
               String missing =
                   member.hasStarted()
@@ -69,13 +76,21 @@ public final class TendLearner implements Rule {
         : "%s has not started yet: %s".formatted(pod, Joins.failureReason(view, pod));
   }
 
-  /// Removes a learner that missed the join deadline. An active learner is kept however long it
-  /// takes, because a replacement would start from scratch.
+  /// The deadline counts from when the learner caught up, so that a brief failure does not discard a long transfer.
+  private static Decision awaitRoute(
+      Situation situation, String pod, MemberReport.Listed member, String why) {
+    long deadline = situation.settings().joinDeadline().toMillis();
+    return removeIfOverdue(situation, pod, member)
+        .filter(_ -> hasStayedCaughtUp(situation.view(), member, deadline))
+        .orElseGet(() -> new Decision.Wait(Reason.JOINING_SITES, why, RECHECK));
+  }
+
+  /// Removes a learner that missed the join deadline.
   private static Optional<Decision> removeIfOverdue(
       Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     Optional<OperationStatus> join = Joins.of(view, pod);
-    if (join.isEmpty() || isRecentlyActive(view, member)) {
+    if (join.isEmpty()) {
       return Optional.empty();
     }
     if (Removals.of(view)
@@ -122,12 +137,13 @@ public final class TendLearner implements Rule {
         "%s has caught up; promoting it to voter".formatted(pod));
   }
 
-  private static boolean hasStayedCaughtUp(ClusterView view, MemberReport.Listed member) {
+  private static boolean hasStayedCaughtUp(
+      ClusterView view, MemberReport.Listed member, long millis) {
     Optional<CaughtUp> seen = view.memory().caughtUp();
     return member.hasStarted()
         && MemoryUpdate.caughtUpLearner(view).equals(Optional.of(member.memberId()))
         && seen.filter(found -> found.member().equals(member.memberId()))
-            .filter(found -> view.upMillis() - found.sinceMillis() >= CAUGHT_UP_FOR_MILLIS)
+            .filter(found -> view.upMillis() - found.sinceMillis() >= millis)
             .isPresent();
   }
 

@@ -1,0 +1,77 @@
+package io.coxswain.operator.assess.membership;
+
+import io.coxswain.operator.assess.MemoryUpdate;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Checks the peer URL of a site's learner before its promotion.
+///
+/// Catching up does not prove the URL, because members fall back to the address from which a peer has connected. So the operator calls the URL itself, and the voters' links show that the other sites can connect.
+public final class UnreachableLearner {
+  private UnreachableLearner() {}
+
+  /// Why this site's learner must not vote although it has caught up; empty if there is no such learner.
+  public static Optional<String> describe(ClusterView view) {
+    // An unregistered site has in-cluster URLs, and no peer URL is called during a quorum recovery.
+    if (!Sites.isRegistered(view) || view.status().openRecovery().isPresent()) {
+      return Optional.empty();
+    }
+    Optional<MemberId> caughtUp = MemoryUpdate.caughtUpLearner(view);
+    return view.membersByPod().values().stream()
+        .filter(member -> member.hasStarted() && caughtUp.equals(Optional.of(member.memberId())))
+        .findFirst()
+        .flatMap(learner -> checkUrl(view, learner).or(() -> checkLinks(view, learner)));
+  }
+
+  private static Optional<String> checkUrl(ClusterView view, MemberReport.Listed learner) {
+    String url = learner.peerUrls().getFirst();
+    Answer<MemberReport> answer = view.sites().responseAt(url);
+    if (answer
+        .response()
+        .filter(report -> report.memberId().equals(learner.memberId()))
+        .isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s cannot vote until it responds at %s (%s); route that URL to port 2380 of its pod, or correct spec.site.peerURL"
+            .formatted(
+                learner.name(),
+                url,
+                answer
+                    .response()
+                    .map(other -> other.name() + " responds there")
+                    .orElseGet(answer::failureReason)));
+  }
+
+  private static Optional<String> checkLinks(ClusterView view, MemberReport.Listed learner) {
+    Set<MemberId> healthy = Health.of(view).orElseThrow().healthy();
+    Set<MemberId> connected =
+        view.listedReports()
+            .filter(report ->
+                report.links().stream()
+                    .anyMatch(
+                        link -> link.connected() && link.memberId().equals(learner.memberId())))
+            .map(MemberReport::memberId)
+            .collect(Collectors.toSet());
+    List<String> missing =
+        view.membership().orElseThrow().members().stream()
+            .filter(voter ->
+                healthy.contains(voter.memberId()) && !connected.contains(voter.memberId()))
+            .map(MemberReport.Listed::label)
+            .sorted()
+            .toList();
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s cannot vote until all healthy voters report a connection to %s; if this lasts, check DNS and the network from %s"
+                .formatted(
+                    learner.name(), learner.peerUrls().getFirst(), String.join(", ", missing)));
+  }
+}
