@@ -3,6 +3,7 @@ package io.coxswain.operator.site;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.assess.rollout.SiteSkew;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -29,7 +30,10 @@ public final class SiteScaling {
         .findFirst()
         .filter(_ -> Sites.isRegistered(view))
         .map(learner -> awaitOrRemove(situation, learner, pod))
-        .or(() -> RegisterSite.pending(view).map(RegisterSite::hold));
+        .or(() -> RegisterSite.pending(view).map(RegisterSite::hold))
+        .or(() ->
+            SiteSkew.joinRefusal(view)
+                .map(why -> new Decision.Blocked(Reason.VERSION_REFUSED, why)));
   }
 
   /// A cluster allows only one learner. Another site's operator removes its inactive learner after

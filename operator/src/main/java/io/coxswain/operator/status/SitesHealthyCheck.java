@@ -4,6 +4,8 @@ import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.operator.assess.SiteConflicts;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.assess.membership.UnreachableLearner;
+import io.coxswain.operator.assess.rollout.SiteSkew;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.site.RegisterSite;
 import io.coxswain.operator.view.ClusterView;
@@ -36,6 +38,9 @@ final class SitesHealthyCheck implements ConditionCheck {
                 .or(() -> RegisterSite.pending(view))
                 .map(why -> Finding.no(Reason.JOINING_SITES, why)))
         .or(() -> unreachable(view))
+        .or(() ->
+            UnreachableLearner.describe(view).map(why -> Finding.no(Reason.JOINING_SITES, why)))
+        .or(() -> SiteSkew.describe(view).map(why -> Finding.no(Reason.SITE_VERSION_SKEW, why)))
         .orElseGet(() -> checkOwner(view));
   }
 

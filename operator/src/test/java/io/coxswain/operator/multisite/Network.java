@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /// Routes, partitions and mutual TLS at the peer ports.
 final class Network {
+  /// Whether pod addresses are routed between sites, so that members connect despite a wrong URL.
+  boolean dialsBack;
+
   private final List<ModelSite> sites;
   private final Set<List<ModelSite>> cuts = new HashSet<>();
   private final Map<SecretView, Identity> parsed = new HashMap<>();
@@ -62,7 +65,16 @@ final class Network {
   }
 
   Optional<StoreMember> dial(StorePod from, String url) {
-    return dial(from.site, from.mounted, URI.create(url).getHost()).response();
+    return dial(from.site, from.mounted, URI.create(url).getHost())
+        .response()
+        .or(() -> dialBack(from, url));
+  }
+
+  private Optional<StoreMember> dialBack(StorePod from, String url) {
+    return from.process()
+        .filter(_ -> dialsBack)
+        .flatMap(caller -> caller.group.at(url).filter(peer -> peer.reaches.contains(caller)))
+        .filter(peer -> peer.pod.isPresent() && !cuts.contains(List.of(from.site, peer.home)));
   }
 
   private static Identity parse(SecretView secret) {

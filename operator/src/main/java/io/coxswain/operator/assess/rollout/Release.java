@@ -48,6 +48,11 @@ public record Release(int major, int minor) implements Comparable<Release> {
     return !furthestMinor().isBefore(later) || later.equals(new Release(major + 1, 0));
   }
 
+  /// Whether members of both releases may be in one cluster.
+  boolean canRunWith(Release other) {
+    return isBefore(other) ? canUpgradeTo(other) : other.canUpgradeTo(this);
+  }
+
   /// The last release of the same major version that one rolling update reaches.
   Release furthestMinor() {
     return SKIPS.getOrDefault(this, new Release(major, minor + 1));

@@ -26,7 +26,10 @@ public final class VersionGuard {
   /// Why the update is refused; empty if it is allowed or the image's version is unknown.
   public static Optional<String> refusal(ClusterView view, VersionStatus wanted) {
     return Release.parse(WantedVersion.inImage(wanted))
-        .flatMap(release -> new VersionGuard(view, wanted, release).refusal());
+        .flatMap(release ->
+            new VersionGuard(view, wanted, release)
+                .refusal()
+                .or(() -> SiteSkew.updateRefusal(view, wanted, release)));
   }
 
   private Optional<String> refusal() {

@@ -1,0 +1,62 @@
+package io.coxswain.operator.assess.rollout;
+
+import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.view.ClusterView;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Keeps the members of all sites within one rolling update of each other. Only members that respond are compared; updates and joins wait for unhealthy voters anyway.
+public final class SiteSkew {
+  private SiteSkew() {}
+
+  /// Why this site must not move to a version. A step towards another site's version is allowed, so that an existing skew can be fixed.
+  static Optional<String> updateRefusal(ClusterView view, VersionStatus wanted, Release target) {
+    return Release.parse(wanted.current())
+        .flatMap(current -> findRemote(view, other -> widensSkew(current, target, other)))
+        .map(remote ->
+            "cannot update to %s while %s; update that site first, or set the version back to %s"
+                .formatted(WantedVersion.inImage(wanted), remote, wanted.current()));
+  }
+
+  static boolean widensSkew(Release current, Release target, Release other) {
+    boolean movesAway =
+        other.isBefore(target) ? current.isBefore(target) : target.isBefore(current);
+    return movesAway && !target.canRunWith(other);
+  }
+
+  /// Why a site that has never run a member must not add one.
+  public static Optional<String> joinRefusal(ClusterView view) {
+    return Optional.ofNullable(view.status().version())
+        .filter(version -> version.current() == null)
+        .map(WantedVersion::inImage)
+        .flatMap(version ->
+            findTooDistant(view, version)
+                .map(remote ->
+                    "cannot join with version %s while %s; set spec.version to that version"
+                        .formatted(version, remote)));
+  }
+
+  /// Describes a skew between running members, which an image digest can hide from the other checks.
+  public static Optional<String> describe(ClusterView view) {
+    return view.membersByPod().keySet().stream()
+        .flatMap(pod -> view.report(pod).stream())
+        .flatMap(local ->
+            findTooDistant(view, local.version())
+                .map(remote ->
+                    "%s runs %s, but %s; upgrade the older site one minor version at a time"
+                        .formatted(local.name(), local.version(), remote))
+                .stream())
+        .findFirst();
+  }
+
+  private static Optional<String> findTooDistant(ClusterView view, String version) {
+    return Release.parse(version).flatMap(own -> findRemote(view, other -> !own.canRunWith(other)));
+  }
+
+  private static Optional<String> findRemote(ClusterView view, Predicate<Release> matches) {
+    return view.remoteReports()
+        .filter(report -> Release.parse(report.version()).filter(matches).isPresent())
+        .findFirst()
+        .map(report -> "%s in another site runs %s".formatted(report.name(), report.version()));
+  }
+}
