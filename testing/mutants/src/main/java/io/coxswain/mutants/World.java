@@ -45,11 +45,13 @@ enum World {
   SITES("io.coxswain.operator.multisite.SiteHistoryTest$Door"),
   /// Races between sites that want to stop a voter.
   TURNS("io.coxswain.operator.multisite.TurnsIT$Door"),
+  /// Sites that join with a wrong URL, a broken link or a distant version.
+  JOINS("io.coxswain.operator.multisite.JoinChecksIT$Door"),
   /// One life of a StoreCluster, in which the operator is cut short at one of its writes.
   CRASH("io.coxswain.operator.model.CrashingOperator");
 
   private static final Set<World> OF_THE_OPERATOR =
-      EnumSet.of(OPERATOR, OVERLAP, SITES, TURNS, CRASH);
+      EnumSet.of(OPERATOR, OVERLAP, SITES, TURNS, JOINS, CRASH);
 
   final String door;
 
