@@ -3,7 +3,9 @@ package io.coxswain.tools.keys;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.cluster.backup.Replica;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Base64;
@@ -37,14 +39,14 @@ public final class HistoryPrinter {
     return count;
   }
 
-  void print(KeyHistory.Change change) {
+  void print(Replica.Change change, Instant time) {
     boolean put = change.event().getType() == Event.EventType.PUT;
     String operation = put ? "put" : "delete";
     Optional<ByteString> value =
         Optional.of(change.event().getKv().getValue()).filter(_ -> put && values);
     switch (format) {
-      case TEXT -> printRow(change, operation, value);
-      case JSON -> printJson(change, operation, value);
+      case TEXT -> printRow(change, time, operation, value);
+      case JSON -> printJson(change, time, operation, value);
     }
     count++;
   }
@@ -57,7 +59,8 @@ public final class HistoryPrinter {
     }
   }
 
-  private void printRow(KeyHistory.Change change, String operation, Optional<ByteString> value) {
+  private void printRow(
+      Replica.Change change, Instant time, String operation, Optional<ByteString> value) {
     if (count == 0) {
       out.printf(
           ROW, "REVISION", "TIME", "USER", "OPERATION", "REQUEST", "KEY", values ? "  VALUE" : "");
@@ -66,21 +69,24 @@ public final class HistoryPrinter {
     out.printf(
         ROW,
         changed.getModRevision(),
-        TIME.format(change.time()),
-        change.user().isEmpty() ? "-" : KeyText.name(change.user()),
+        TIME.format(time),
+        change.user().isEmpty() ? "-" : KeyText.name(ByteString.copyFromUtf8(change.user())),
         operation,
         change.request(),
         KeyText.name(changed.getKey()),
         value.map(bytes -> "  " + KeyText.value(bytes)).orElse(""));
   }
 
-  private void printJson(KeyHistory.Change change, String operation, Optional<ByteString> value) {
+  private void printJson(
+      Replica.Change change, Instant time, String operation, Optional<ByteString> value) {
     KeyValue changed = change.event().getKv();
     out.printf(
         "{\"revision\":%s,\"time\":\"%s\",\"user\":\"%s\",\"operation\":\"%s\",\"request\":\"%s\",\"key\":\"%s\"%s}%n",
         changed.getModRevision(),
-        TIME.format(change.time()),
-        KeyText.value(change.user()).replace("\\", "\\\\").replace("\"", "\\\""),
+        TIME.format(time),
+        KeyText.value(ByteString.copyFromUtf8(change.user()))
+            .replace("\\", "\\\\")
+            .replace("\"", "\\\""),
         operation,
         change.request(),
         base64(changed.getKey()),

@@ -7,7 +7,6 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.cluster.backup.Replica;
-import io.coxswain.server.statemachine.apply.KeyChange;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -145,7 +144,7 @@ final class CountingCluster implements Source {
     }
 
     @Override
-    public void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer) {
+    public void applyObserved(List<ByteString> entries, Consumer<Change> observer) {
       throw new UnsupportedOperationException("this state has no keys");
     }
 

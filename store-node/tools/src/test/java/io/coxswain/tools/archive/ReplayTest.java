@@ -9,7 +9,6 @@ import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.cluster.backup.Replica;
-import io.coxswain.server.statemachine.apply.KeyChange;
 import io.coxswain.tools.storage.DirectoryStore;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -101,7 +100,7 @@ class ReplayTest {
     }
 
     @Override
-    public void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer) {
+    public void applyObserved(List<ByteString> entries, Consumer<Change> observer) {
       throw new UnsupportedOperationException("this state has no keys");
     }
 

@@ -34,6 +34,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -112,10 +113,15 @@ public final class LoadedSnapshot implements Replica {
   }
 
   @Override
-  public void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer)
+  public void applyObserved(List<ByteString> entries, Consumer<Change> observer)
       throws IOException {
-    state.applyObserved(decode(entries), observer);
+    state.applyObserved(decode(entries), change -> observer.accept(describe(change)));
     finishCompaction();
+  }
+
+  private static Change describe(KeyChange change) {
+    String request = change.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return new Change(change.event(), change.user(), request);
   }
 
   private List<Entry> decode(List<ByteString> entries) throws IOException {

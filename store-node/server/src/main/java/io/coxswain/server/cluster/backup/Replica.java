@@ -2,8 +2,8 @@ package io.coxswain.server.cluster.backup;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.statemachine.apply.KeyChange;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,6 +20,12 @@ public interface Replica extends Closeable {
     /// @param directory an empty directory for the state; the file is not needed after loading
     Replica load(Path file, Path directory) throws IOException;
   }
+
+  /// The change of one key.
+  ///
+  /// @param user empty without authentication, and for a member's own requests
+  /// @param request the kind of request that made the change, such as `delete-range`
+  record Change(Event event, String user, String request) {}
 
   /// The index of the last applied entry, or 0 if Coxswain did not write the file.
   long index();
@@ -41,7 +47,7 @@ public interface Replica extends Closeable {
   /// Like [#apply(List)], and reports each change of a key in order.
   ///
   /// @param observer must not throw
-  void applyObserved(List<ByteString> entries, Consumer<KeyChange> observer) throws IOException;
+  void applyObserved(List<ByteString> entries, Consumer<Change> observer) throws IOException;
 
   /// Writes the state as etcd's snapshot file.
   void save(OutputStream file) throws IOException;
