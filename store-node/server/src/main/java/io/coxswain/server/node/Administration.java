@@ -4,10 +4,12 @@ import io.coxswain.api.admin.DescribeTimingHistoryResponse;
 import io.coxswain.api.admin.Link;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.standby.RequestLimits;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.Timing;
+import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.config.Version;
 import io.coxswain.server.base.tls.PlaintextCallers;
 import io.coxswain.server.base.version.FeatureLevel;
@@ -62,8 +64,13 @@ final class Administration {
   ///
   /// @param bootId a random ID of this process run
   /// @param peerPort is opened here, to serve part of the admin service on the peer port
-  List<ServerServiceDefinition> services(String name, long bootId, PeerAdmin peerPort) {
-    ServerServiceDefinition admin = adminService(name, bootId);
+  List<ServerServiceDefinition> services(NodeConfig config, long bootId, PeerAdmin peerPort) {
+    ServerServiceDefinition admin = adminService(config.name(), bootId);
+    RequestLimits limits =
+        RequestLimits.newBuilder()
+            .setMaxRequestBytes(config.limits().maxRequestBytes())
+            .setMaxTxnOps(config.limits().maxTxnOps())
+            .build();
     peerPort.open(admin, core.monitor().caughtUp());
     return List.of(
         admin,
@@ -73,7 +80,8 @@ final class Administration {
                 core.requests(),
                 () -> core.state().role() == ClusterRole.IMPORTING)
             .bindService(),
-        new StandbyService(core.requests(), core.requests(), core.state()::standbyStatus)
+        new StandbyService(
+                core.requests(), core.requests(), core.state()::standbyStatus, this::level, limits)
             .bindService());
   }
 

@@ -283,7 +283,7 @@ public final class StoreNode {
                 environment.clock(),
                 peers::links,
                 world.plaintextClients())
-            .services(config.name(), world.bootId(), peerAdmin),
+            .services(config, world.bootId(), peerAdmin),
         loops,
         environment.clock(),
         environment.randomness(),

@@ -35,7 +35,7 @@ public final class HelpText {
               coxswain-store feature-level --endpoints URLS [--raise]
                 Show the cluster's feature level, or raise it after an upgrade. See docs/upgrade.md.
 
-              coxswain-store standby run | status | promote | lost-writes
+              coxswain-store standby run | status | promote | fence | lost-writes | check-bootstrap
                 Replicate a primary into a standby cluster, and switch between them. See docs/standby.md.
 
               coxswain-store import

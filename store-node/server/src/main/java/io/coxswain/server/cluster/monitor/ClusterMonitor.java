@@ -20,6 +20,7 @@ import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.consensus.ConsensusView;
 import io.coxswain.server.cluster.consensus.RequestProposer;
 import io.coxswain.server.cluster.state.AppliedState;
+import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /// - Replicate the initial timeouts, cluster version and feature level.
 /// - Clear the NOSPACE alarms of removed members.
 /// - Count the history of new tenants.
-/// - Close the streams that require a leader when there is none.
+/// - Close the streams that require a leader when there is none, or when the cluster is fenced.
 public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
@@ -173,7 +174,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     }
     runLeaderTasks();
     countTenantHistory();
-    endStreamsIfLeaderless();
+    endStaleStreams();
   }
 
   /// Catches up with a linearizable read, which waits for all earlier commits. Unlike a proposal,
@@ -301,13 +302,13 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     consensus.offer(new ConsensusEvent.ProposeAsLeader(actingTerm, List.of(payload)));
   }
 
-  private void endStreamsIfLeaderless() {
+  private void endStaleStreams() {
     ConsensusView view = member.view().get();
     boolean leaderless =
         view.leader() == 0
             && clock.nanoTime() - view.leaderSinceNanos()
                 > LEADERLESS_ELECTIONS * view.electionNanos();
-    if (leaderless) {
+    if (leaderless || member.state().role() == ClusterRole.FENCED) {
       member.endStreamsThatRequireLeader().run();
     }
   }

@@ -1,9 +1,11 @@
 package io.coxswain.server.frontend.admin;
 
 import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.RequestLimits;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.statemachine.apply.StandbyChanges;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.Reads;
@@ -11,27 +13,43 @@ import io.coxswain.server.statemachine.contract.RequestKind;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Implements `coxswain.standby.v1.Standby`, which reads and changes the cluster's standby state.
 public final class StandbyService extends StandbyGrpc.StandbyImplBase {
   private final Proposals proposals;
   private final Reads reads;
   private final AppliedStatus status;
+  private final Supplier<FeatureLevel> level;
+  private final RequestLimits limits;
 
   /// Reads the status that this member has applied.
   public interface AppliedStatus {
     StandbyStatus read() throws IOException;
   }
 
-  public StandbyService(Proposals proposals, Reads reads, AppliedStatus status) {
+  public StandbyService(
+      Proposals proposals,
+      Reads reads,
+      AppliedStatus status,
+      Supplier<FeatureLevel> level,
+      RequestLimits limits) {
     this.proposals = proposals;
     this.reads = reads;
     this.status = status;
+    this.level = level;
+    this.limits = limits;
   }
 
   @Override
   public void describe(DescribeStandbyRequest request, StreamObserver<StandbyStatus> client) {
-    Answers.send(client, reads.linearizable().thenApply(_ -> readStatus()));
+    Answers.send(
+        client, currentStatus().thenApply(read -> read.toBuilder().setLimits(limits).build()));
+  }
+
+  private CompletableFuture<StandbyStatus> currentStatus() {
+    return reads.linearizable().thenApply(_ -> readStatus());
   }
 
   private StandbyStatus readStatus() {
@@ -47,8 +65,14 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
     Answers.sendIfValid(
         client,
         () ->
-            proposals
-                .propose(RequestKind.STANDBY, StandbyChanges.admit(request))
-                .thenApply(applied -> (StandbyStatus) applied.response()));
+            StandbyChanges.restrictTo(level.get(), StandbyChanges.admit(request))
+                .map(this::propose)
+                .orElseGet(this::currentStatus));
+  }
+
+  private CompletableFuture<StandbyStatus> propose(StandbyChange change) {
+    return proposals
+        .propose(RequestKind.STANDBY, change)
+        .thenApply(applied -> (StandbyStatus) applied.response());
   }
 }

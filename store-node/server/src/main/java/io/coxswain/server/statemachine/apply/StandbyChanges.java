@@ -6,6 +6,7 @@ import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.limits.tenant.TenantRules;
+import java.util.Optional;
 
 /// Checks a [StandbyChange] before it is proposed, so that every member can apply it.
 public final class StandbyChanges {
@@ -13,6 +14,20 @@ public final class StandbyChanges {
   private static final long BUMP_MAX = 9_999_999_999_999_999L;
 
   private StandbyChanges() {}
+
+  /// Removes the parts of a change that need a higher feature level. Returns empty if none is left.
+  public static Optional<StandbyChange> restrictTo(FeatureLevel level, StandbyChange change) {
+    if (!level.isBelow(FeatureLevel.THREE)) {
+      return Optional.of(change);
+    }
+    StandbyChange.Builder restricted = change.toBuilder();
+    if (change.hasFence()) {
+      restricted.getFenceBuilder().clearCause();
+    } else if (change.hasForce()) {
+      restricted.getForceBuilder().clearUnlessFenced();
+    }
+    return change.hasDiverge() ? Optional.empty() : Optional.of(restricted.build());
+  }
 
   /// Validates a change and returns the change to propose. A replay may be truncated to its first
   /// entries.
@@ -30,7 +45,7 @@ public final class StandbyChanges {
         long bump = change.getForce().getBumpRevision();
         require(bump > 0 && bump <= BUMP_MAX, "the revision bump must be from 1 to " + BUMP_MAX);
       }
-      case PROMOTE, ATTACH, FENCED -> {}
+      case PROMOTE, ATTACH, FENCED, DIVERGE -> {}
       case CHANGE_NOT_SET -> require(false, "the change is empty, or needs a newer version");
     }
     return change;

@@ -104,6 +104,7 @@ public final class StandbyGate implements Executor {
       case ATTACH -> attach(change.getAttach());
       case FENCE -> fence(change.getFence(), localPosition);
       case FENCED -> acknowledgeFence(change.getFenced());
+      case DIVERGE -> diverge(change.getDiverge());
       case CHANGE_NOT_SET -> {}
     }
     put(group.batch(), state);
@@ -138,7 +139,7 @@ public final class StandbyGate implements Executor {
   }
 
   private void forcePromote(StandbyChange.Force force, LogPosition localPosition, Group group) {
-    if (role() != Role.PRIMARY) {
+    if (role() == Role.STANDBY || (role() == Role.FENCED && !force.getUnlessFenced())) {
       state =
           StandbyState.newBuilder()
               .setPromotion(promotion(localPosition, group).setForced(true).setMustFence(true))
@@ -151,7 +152,10 @@ public final class StandbyGate implements Executor {
     return Promotion.newBuilder()
         .setPredecessor(
             role() == Role.FENCED
-                ? LogPosition.newBuilder().setIncarnation(state.getSuccessor()).build()
+                ? LogPosition.newBuilder()
+                    .setIncarnation(state.getSuccessor())
+                    .setIndex(state.getFence().getSuccessorEpoch())
+                    .build()
                 : state.getPrimary())
         .setRevision(keys.revision(group))
         .setStart(localPosition);
@@ -167,9 +171,20 @@ public final class StandbyGate implements Executor {
   }
 
   private void fence(StandbyChange.Fence fence, LogPosition localPosition) {
-    if (fence.getTarget() == localPosition.getIncarnation()) {
-      state =
-          StandbyState.newBuilder().setRole(Role.FENCED).setSuccessor(fence.getSuccessor()).build();
+    boolean outdated =
+        fence.hasCause()
+            && (role() == Role.FENCED
+                || fence.getCause().getTargetEpoch() != state.getPromotion().getStart().getIndex());
+    if (fence.getTarget() == localPosition.getIncarnation() && !outdated) {
+      StandbyState.Builder fenced =
+          StandbyState.newBuilder().setRole(Role.FENCED).setSuccessor(fence.getSuccessor());
+      state = (fence.hasCause() ? fenced.setFence(fence.getCause()) : fenced).build();
+    }
+  }
+
+  private void diverge(StandbyChange.Diverge diverge) {
+    if (role() == Role.STANDBY && diverge.getPrimary() == state.getPrimary().getIncarnation()) {
+      state = state.toBuilder().setDiverged(true).build();
     }
   }
 
@@ -183,6 +198,7 @@ public final class StandbyGate implements Executor {
   private void replay(StandbyChange.Replay replay, List<PrimaryEntry> entries, Group group) {
     long index = state.getPrimary().getIndex();
     if (role() != Role.STANDBY
+        || state.getDiverged()
         || index == 0
         || replay.getIncarnation() != state.getPrimary().getIncarnation()
         || replay.getFirstIndex() != index + 1) {

@@ -1,7 +1,10 @@
 package io.coxswain.server.statemachine.apply;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
@@ -21,27 +24,66 @@ import io.coxswain.server.storage.mvcc.TenantRecords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A state machine with its Raft log: one cluster of a primary and standby pair, without consensus.
 public final class LoggedState implements AutoCloseable {
   private final StateWorld world;
   private final List<Entry> log = new ArrayList<>();
+  private long clusterId = 0xc0;
 
   public LoggedState(Path directory, long incarnation) throws IOException {
+    this(directory, incarnation, FeatureLevel.HIGHEST);
+  }
+
+  public LoggedState(Path directory, long incarnation, FeatureLevel level) throws IOException {
     this.world = new StateWorld(directory);
+    raise(level, incarnation);
+  }
+
+  /// @param incarnation has no effect if the cluster has one
+  public void raise(FeatureLevel level, long incarnation) {
     var _ =
         propose(
             InternalRaftRequest.newBuilder()
                 .setCoxswainFeatureLevel(
                     FeatureLevelChange.newBuilder()
-                        .setLevel(FeatureLevel.HIGHEST.number())
+                        .setLevel(level.number())
                         .setIncarnation(incarnation)));
   }
 
-  /// Both states must still be empty.
+  public FeatureLevel level() {
+    return world.state().appliedMetadata().features().level();
+  }
+
+  public List<AlarmMember> alarms() {
+    return world.state().alarms();
+  }
+
+  /// Copies the data into this empty state, as the restore of a snapshot does.
+  public void restore(LoggedState source) throws IOException {
+    Set<String> own = Set.of("applied", "conf", "level", "members", "timing", "version", "standby");
+    try (StateStore.View view = source.world.store().view();
+        StateStore.Batch batch = world.store().newBatch()) {
+      for (Family family : EnumSet.complementOf(EnumSet.of(Family.ALARM))) {
+        try (StateStore.Cursor cursor = view.scan(family, new byte[0], Optional.empty())) {
+          while (cursor.next()) {
+            if (family != Family.META || !own.contains(new String(cursor.key(), US_ASCII))) {
+              batch.put(family, cursor.key(), cursor.value());
+            }
+          }
+        }
+      }
+      world.store().write(batch);
+    }
+    world.restart();
+  }
+
+  /// Both states must have the same data.
   public void follow(LoggedState primary) throws IOException {
     try (StateStore.View view = primary.world.store().view()) {
       world.follow(ReplayStarts.of(view, primary.world.state().appliedMetadata()));
@@ -69,14 +111,18 @@ public final class LoggedState implements AutoCloseable {
 
   /// @throws IOException if an alarm rejects it
   public StandbyStatus change(StandbyChange change) throws IOException {
+    Optional<StandbyChange> admitted =
+        StandbyChanges.restrictTo(level(), StandbyChanges.admit(change));
+    if (admitted.isEmpty()) {
+      return describe();
+    }
     Outcome outcome =
-        append(
-            command(
-                InternalRaftRequest.newBuilder().setCoxswainStandby(StandbyChanges.admit(change))));
+        append(command(InternalRaftRequest.newBuilder().setCoxswainStandby(admitted.get())));
     if (outcome instanceof Outcome.Answered answered) {
       return (StandbyStatus) answered.result().response();
     }
-    throw new IOException(outcome.toString());
+    throw new IOException(
+        outcome.toString(), ((Outcome.Refused) outcome).error().status().asRuntimeException());
   }
 
   private static Payload command(InternalRaftRequest.Builder request) {
@@ -102,9 +148,17 @@ public final class LoggedState implements AutoCloseable {
 
   /// A quorum recovery that loses the entries since the last [#flush].
   public void recoverAs(long incarnation) throws IOException {
+    rollBack(true);
+    var _ = append(LevelEntries.recoveryPayload(incarnation));
+  }
+
+  /// Loses the entries since the last [#flush], and keeps the incarnation.
+  ///
+  /// @param newClusterId true for a quorum recovery below level 3, and false for reverted disks
+  public void rollBack(boolean newClusterId) throws IOException {
     world.crash();
     log.subList((int) world.state().appliedMetadata().index(), log.size()).clear();
-    var _ = append(LevelEntries.recoveryPayload(incarnation));
+    clusterId += newClusterId ? 1 : 0;
   }
 
   public void flush() throws IOException {
@@ -133,11 +187,12 @@ public final class LoggedState implements AutoCloseable {
   public ReadLogResponse readLog(long fromIndex, int entriesMax) {
     return ReadLogResponse.newBuilder()
         .setIncarnation(world.state().appliedMetadata().features().incarnation())
+        .setClusterId(clusterId)
         .setAppliedIndex(log.size())
         .setRevision(revision())
         .addAllEntries(
             log.stream()
-                .skip(fromIndex - 1)
+                .skip(fromIndex == 0 ? log.size() : fromIndex - 1)
                 .limit(entriesMax)
                 .map(entry -> ByteString.copyFrom(PayloadCodec.data(entry.payload())))
                 .toList())

@@ -7,12 +7,14 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.api.standby.FenceCause;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +118,52 @@ class StandbyGateTest {
 
     assertThat(primary.put("a", "2")).isFalse();
     assertThat(primary.role()).isEqualTo(ClusterRole.FENCED);
+  }
+
+  @Test
+  void aDelayedForceOrFenceHasNoEffect() throws IOException {
+    StandbyChange.Builder fence = change();
+    fence
+        .getFenceBuilder()
+        .setTarget(EAST)
+        .setSuccessor(WEST)
+        .getCauseBuilder()
+        .setSuccessorEpoch(5);
+    StandbyChange.Force.Builder force = StandbyChange.Force.newBuilder().setBumpRevision(1);
+    primary.change(fence.build());
+
+    primary.change(change().setForce(force.setUnlessFenced(true)).build());
+    assertThat(primary.role()).isEqualTo(ClusterRole.FENCED);
+    primary.change(change().setForce(force.setUnlessFenced(false)).build());
+    primary.change(fence.build());
+    assertThat(primary.role()).isEqualTo(ClusterRole.PRIMARY);
+  }
+
+  @Test
+  void aDivergedStandbyReplaysNothing() throws IOException {
+    primary.put("a", "1");
+    standby.change(
+        change().setDiverge(StandbyChange.Diverge.newBuilder().setPrimary(EAST)).build());
+
+    standby.change(pending());
+
+    assertThat(standby.revision()).isEqualTo(1);
+  }
+
+  @Test
+  void levelTwoProposesNoFieldOfLevelThree() {
+    var fence = StandbyChange.Fence.newBuilder().setCause(FenceCause.getDefaultInstance());
+    var force = StandbyChange.Force.newBuilder().setUnlessFenced(true);
+
+    assertThat(
+            Stream.of(
+                    change().setFence(fence),
+                    change().setForce(force),
+                    change().setDiverge(StandbyChange.Diverge.getDefaultInstance()))
+                .flatMap(
+                    change -> StandbyChanges.restrictTo(FeatureLevel.TWO, change.build()).stream()))
+        .containsExactly(
+            change().setFence(fence.clear()).build(), change().setForce(force.clear()).build());
   }
 
   @Test
