@@ -25,6 +25,9 @@ public final class ClientCredentials {
   public static final String USERNAME = "username";
   public static final String PASSWORD = "password";
 
+  /// Tried if the password is rejected, as by a standby that has not replayed its change.
+  public static final String PREVIOUS_PASSWORD = "previous-password";
+
   private final String origin;
   private final Entries entries;
   private final @Nullable String serverName;
@@ -44,7 +47,7 @@ public final class ClientCredentials {
   /// @param directory the directory, or null for no credentials
   public static ClientCredentials fromDirectory(@Nullable Path directory) {
     return new ClientCredentials(
-        String.valueOf(directory),
+        directory == null ? "the credentials directory (none is set)" : directory.toString(),
         name -> directory == null ? Optional.empty() : readFile(directory, name),
         null);
   }
@@ -68,6 +71,11 @@ public final class ClientCredentials {
     return Files.exists(directory.resolve(name))
         ? Optional.of(Files.readString(directory.resolve(name)).replaceFirst("\\R\\z", ""))
         : Optional.empty();
+  }
+
+  /// The source of the credentials, for error messages.
+  public String origin() {
+    return origin;
   }
 
   /// Reads one entry, or returns empty if it is missing.

@@ -14,6 +14,7 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Authenticates before a channel's first call, and attaches the token to every call. The token is
@@ -24,19 +25,24 @@ final class Login implements ClientInterceptor {
   private static final Duration LOGIN_MAX = Duration.ofSeconds(10);
 
   private final AuthenticateRequest request;
+  private final Optional<String> previousPassword;
   private @Nullable ClientInterceptor withToken;
 
-  private Login(AuthenticateRequest request) {
+  private Login(AuthenticateRequest request, Optional<String> previousPassword) {
     this.request = request;
+    this.previousPassword = previousPassword;
   }
 
   /// Returns the login interceptor, or an empty list if the credentials have no username.
   static List<ClientInterceptor> of(ClientCredentials credentials) throws IOException {
     String password = credentials.read(ClientCredentials.PASSWORD).orElse("");
+    Optional<String> previous = credentials.read(ClientCredentials.PREVIOUS_PASSWORD);
     return credentials
         .read(ClientCredentials.USERNAME)
         .<ClientInterceptor>map(name ->
-            new Login(AuthenticateRequest.newBuilder().setName(name).setPassword(password).build()))
+            new Login(
+                AuthenticateRequest.newBuilder().setName(name).setPassword(password).build(),
+                previous))
         .stream()
         .toList();
   }
@@ -47,12 +53,7 @@ final class Login implements ClientInterceptor {
     if (withToken == null) {
       Metadata headers = new Metadata();
       try {
-        headers.put(
-            TOKEN,
-            AuthGrpc.newBlockingStub(next)
-                .withDeadlineAfter(LOGIN_MAX)
-                .authenticate(request)
-                .getToken());
+        headers.put(TOKEN, logIn(next));
       } catch (StatusRuntimeException refused) {
         if (!Failures.is(refused, WireError.AUTH_NOT_ENABLED)) {
           throw refused;
@@ -61,5 +62,18 @@ final class Login implements ClientInterceptor {
       withToken = MetadataUtils.newAttachHeadersInterceptor(headers);
     }
     return withToken.interceptCall(method, options, next);
+  }
+
+  private String logIn(Channel member) {
+    var auth = AuthGrpc.newBlockingStub(member).withDeadlineAfter(LOGIN_MAX);
+    try {
+      return auth.authenticate(request).getToken();
+    } catch (StatusRuntimeException refused) {
+      if (previousPassword.isEmpty() || !Failures.is(refused, WireError.AUTH_FAILED)) {
+        throw refused;
+      }
+      return auth.authenticate(request.toBuilder().setPassword(previousPassword.get()).build())
+          .getToken();
+    }
   }
 }
