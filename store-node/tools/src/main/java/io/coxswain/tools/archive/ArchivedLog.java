@@ -15,10 +15,13 @@ public record ArchivedLog(Archives archives) {
 
   /// Visits the entries that follow an index, up to the first gap.
   ///
+  /// @param clusterId excludes the archive from before a quorum recovery, which has the same
+  ///     incarnation below feature level 3
   /// @return whether any entry was visited
-  public boolean visitAfter(long incarnation, long index, Visitor visitor) throws IOException {
+  public boolean visitAfter(long clusterId, long incarnation, long index, Visitor visitor)
+      throws IOException {
     long next = index + 1;
-    for (Archive archive : archives.withBackups()) {
+    for (Archive archive : archives.of(Long.toHexString(clusterId))) {
       if (archive.backups().stream().anyMatch(backup -> backup.getIncarnation() == incarnation)) {
         for (Segment segment : archive.chainAfter(next - 1).segments()) {
           try (SegmentReader reader = archive.open(segment)) {

@@ -56,6 +56,8 @@ public final class Commands {
             .addSubcommand(new StandbyRunCommand())
             .addSubcommand(new StandbyStatusCommand())
             .addSubcommand(new PromoteCommand())
+            .addSubcommand(new FenceCommand())
+            .addSubcommand(new CheckBootstrapCommand())
             .addSubcommand(new LostWritesCommand());
     CommandSpec program =
         CommandSpec.create()

@@ -7,11 +7,15 @@ import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
 import io.coxswain.client.Failures;
 import io.coxswain.client.MemberCall;
+import io.coxswain.tools.standby.GrpcCluster;
+import io.coxswain.tools.standby.TakeoverCheck;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +40,11 @@ final class FeatureLevelCommand implements Callable<Integer> {
           "Raise the level to the highest that the members support. This cannot be undone: earlier"
               + " releases cannot run in the cluster afterwards.")
   boolean raise;
+
+  @ArgGroup(
+      exclusive = false,
+      heading = "To raise a primary or standby only to a level that the other cluster supports:%n")
+  @Nullable RemoteOptions remote;
 
   @Override
   public Integer call() throws IOException {
@@ -65,7 +74,8 @@ final class FeatureLevelCommand implements Callable<Integer> {
   private int raise() throws IOException {
     URI url = cluster.urls.getFirst();
     try (Connection connection = connect(url)) {
-      RaiseFeatureLevelRequest request = RaiseFeatureLevelRequest.getDefaultInstance();
+      RaiseFeatureLevelRequest request =
+          RaiseFeatureLevelRequest.newBuilder().setLevel(targetLevel(connection)).build();
       var call = MemberCall.of(AdminGrpc.getRaiseFeatureLevelMethod(), request, RAISE_TIMEOUT);
       int level = connection.call(call).getLevel();
       System.out.printf("The cluster is at feature level %d.%n", level);
@@ -78,6 +88,25 @@ final class FeatureLevelCommand implements Callable<Integer> {
       }
       throw failed;
     }
+  }
+
+  /// The level to request, where 0 is the highest that the member supports.
+  private int targetLevel(Connection connection) throws IOException {
+    if (remote == null) {
+      return 0;
+    }
+    int level =
+        connection.call(MemberCall.describe(DESCRIBE_TIMEOUT)).getIdentity().getFeatureLevel();
+    try (GrpcCluster other =
+        new GrpcCluster("the remote cluster", remote.endpoints(cluster.credentials))) {
+      int supported = TakeoverCheck.supportedLevel(other);
+      if (supported < level) {
+        throw new IOException(
+            "cannot raise the feature level to %d: the remote cluster supports only level %d; upgrade it first"
+                .formatted(level, supported));
+      }
+    }
+    return level;
   }
 
   private Connection connect(URI url) {

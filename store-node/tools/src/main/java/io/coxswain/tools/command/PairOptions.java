@@ -1,15 +1,27 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.tools.standby.ConnectionProblems;
 import io.coxswain.tools.standby.GrpcCluster;
+import io.coxswain.tools.standby.Pair;
+import io.coxswain.tools.standby.PairMemory;
 import io.coxswain.tools.standby.Promoter;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
 /// The flags for connecting to both clusters of a primary and standby pair.
 final class PairOptions {
   @Mixin EndpointOptions local = new EndpointOptions();
   @Mixin RemoteOptions remote = new RemoteOptions();
+
+  private final PairMemory memory = new PairMemory();
+
+  interface PromoterCall {
+    void on(Promoter promoter) throws IOException;
+  }
 
   GrpcCluster local() {
     return new GrpcCluster("the local cluster", local.endpoints());
@@ -19,18 +31,24 @@ final class PairOptions {
     return new GrpcCluster("the remote cluster", remote.endpoints(local.credentials));
   }
 
-  /// Makes the local cluster the primary.
-  ///
-  /// @param bump added to the revision if `force` is set
-  void promote(boolean force, long bump, Consumer<String> progress) throws IOException {
+  /// Opens connections that last until the process exits.
+  Pair connect() {
+    return new Pair(local(), remote(), memory);
+  }
+
+  /// Runs a command over connections of its own.
+  void withPromoter(Consumer<String> progress, PromoterCall call) throws IOException {
     try (GrpcCluster ours = local();
         GrpcCluster theirs = remote()) {
-      Promoter promoter = new Promoter(ours, theirs, progress);
-      if (force) {
-        promoter.forcePromotion(bump);
-      } else {
-        promoter.switchOver();
-      }
+      call.on(new Promoter(new Pair(ours, theirs, memory), progress));
     }
+  }
+
+  List<String> certificateWarnings() {
+    return Stream.of(local.endpoints(), remote.endpoints(local.credentials))
+        .flatMap(cluster ->
+            ConnectionProblems.certificateWarning(cluster.credentials(), Instant.now()).stream())
+        .distinct()
+        .toList();
   }
 }

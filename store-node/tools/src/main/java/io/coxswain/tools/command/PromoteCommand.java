@@ -25,15 +25,52 @@ final class PromoteCommand implements Callable<Integer> {
   boolean force;
 
   @Option(
+      names = "--unfence",
+      description =
+          "With --force, promote a fenced cluster whose successor is lost. All writes of the"
+              + " successor are lost.")
+  boolean unfence;
+
+  @Option(
+      names = "--dry-run",
+      description = "Only check whether the standby could take over now. It works in either site.")
+  boolean dryRun;
+
+  @Option(
       names = "--bump-revision",
       description =
-          "With --force, add this number to the revision and mark the history as compacted. It must"
-              + " exceed the number of lost revisions. Default: ${DEFAULT-VALUE}.")
+          "With --force, start this far above the highest known revision of either cluster, and"
+              + " mark the history as compacted. It must exceed the number of lost revisions."
+              + " Default: ${DEFAULT-VALUE}.")
   long bump = Promoter.BUMP_REVISION;
 
   @Override
   public Integer call() throws IOException {
-    pair.promote(force, bump, step -> System.out.println(SafeText.document(step)));
+    if (unfence && !force) {
+      return Commands.fail("--unfence needs --force");
+    }
+    if (dryRun && force) {
+      return Commands.fail("--dry-run checks a planned switchover; omit --force");
+    }
+    if (force && bump < 1) {
+      return Commands.fail("--bump-revision must be at least 1");
+    }
+    pair.certificateWarnings().forEach(warning -> print("WARNING: " + warning));
+    pair.withPromoter(PromoteCommand::print, this::run);
     return 0;
+  }
+
+  private void run(Promoter promoter) throws IOException {
+    if (dryRun) {
+      promoter.dryRun();
+    } else if (force) {
+      promoter.forcePromotion(bump, unfence);
+    } else {
+      promoter.switchOver();
+    }
+  }
+
+  private static void print(String line) {
+    System.out.println(SafeText.document(line));
   }
 }

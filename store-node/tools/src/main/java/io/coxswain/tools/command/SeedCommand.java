@@ -2,6 +2,7 @@ package io.coxswain.tools.command;
 
 import io.coxswain.client.Connection;
 import io.coxswain.tools.archive.Scratch;
+import io.coxswain.tools.standby.GrpcCluster;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,8 +42,8 @@ final class SeedCommand implements Callable<Integer>, SnapshotSource {
   @Override
   public Fetched fetch(Scratch space, Path file, Progress progress) throws IOException {
     progress.report("saving a snapshot of the primary");
-    try (Connection primary = new Connection("the primary", remote.endpoints(null))) {
-      return primary.callAnyMember(member -> {
+    try (GrpcCluster primary = new GrpcCluster("the primary", remote.endpoints(null))) {
+      return primary.call(member -> {
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
           Connection.saveSnapshot(member, out);
         }

@@ -4,8 +4,10 @@ import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.tools.archive.ArchivedLog;
 import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.process.StatusServer;
+import io.coxswain.tools.standby.PairMonitor;
 import io.coxswain.tools.standby.Promoter;
 import io.coxswain.tools.standby.PromotionRequests;
+import io.coxswain.tools.standby.PromotionRequests.Kind;
 import io.coxswain.tools.standby.Replicator;
 import io.coxswain.tools.standby.ReplicatorLoop;
 import java.io.IOException;
@@ -25,11 +27,13 @@ import picocli.CommandLine.Option;
     name = "run",
     defaultValueProvider = StandbyRunCommand.OptionalStorage.class,
     description = {
-      "Run the replicator of the local cluster. In a standby it replays the primary's Raft log, and"
-          + " after a forced promotion it fences the previous primary. Run one in each site.",
+      "Run the replicator of the local cluster. In a standby it replays the primary's Raft log. It"
+          + " also fences a superseded primary, and checks whether the standby could take over. Run"
+          + " one in each site.",
       "With --storage, it reads entries that the primary has released from the primary's backups.",
       "With a request token, POST /requests/NAME promotes the local cluster, by force if NAME"
-          + " starts with force-."
+          + " starts with force-. The prefix force-unfence- adds --unfence, and fence- runs standby"
+          + " fence."
     })
 final class StandbyRunCommand implements Callable<Integer> {
   @Mixin PairOptions pair = new PairOptions();
@@ -56,7 +60,8 @@ final class StandbyRunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     ReplicatorLoop loop =
-        new ReplicatorLoop(new Replicator(pair.local(), pair.remote(), archive()));
+        new ReplicatorLoop(
+            new Replicator(pair.connect(), archive()), new PairMonitor(pair.connect()));
     PromotionRequests requests = new PromotionRequests(this::promote, Thread::startVirtualThread);
     try (StatusServer server =
         new StatusServer(listen.withPort(port), () -> report(loop, requests))) {
@@ -68,14 +73,22 @@ final class StandbyRunCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static ReplicatorReport report(ReplicatorLoop loop, PromotionRequests requests) {
-    ReplicatorReport.Builder report = loop.report().toBuilder();
+  private ReplicatorReport report(ReplicatorLoop loop, PromotionRequests requests) {
+    ReplicatorReport.Builder report =
+        loop.report().toBuilder().addAllWarnings(pair.certificateWarnings());
     requests.last().ifPresent(report::setLastRequest);
     return report.build();
   }
 
-  private void promote(boolean force, Consumer<String> progress) throws IOException {
-    pair.promote(force, Promoter.BUMP_REVISION, progress);
+  private void promote(Kind kind, Consumer<String> progress) throws IOException {
+    pair.withPromoter(
+        progress,
+        switch (kind) {
+          case SWITCH -> Promoter::switchOver;
+          case FENCE -> Promoter::fenceLocal;
+          case FORCE, UNFENCE ->
+              promoter -> promoter.forcePromotion(Promoter.BUMP_REVISION, kind == Kind.UNFENCE);
+        });
   }
 
   private Optional<ArchivedLog> archive() throws IOException {

@@ -42,6 +42,9 @@ final class StandbyStatusCommand implements Callable<Integer> {
               ? "primary, but the previous primary is not fenced and may accept writes"
               : "primary";
       case STANDBY -> {
+        if (state.getDiverged()) {
+          yield standby + ", from which it has diverged";
+        }
         if (state.getSuccessor() == status.getIncarnation() && state.getSuccessor() != 0) {
           yield standby + ", which has stopped; run standby promote for this cluster";
         }

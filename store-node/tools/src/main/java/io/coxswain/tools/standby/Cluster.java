@@ -1,15 +1,26 @@
 package io.coxswain.tools.standby;
 
+import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /// A client of one cluster in a primary and standby pair.
 public interface Cluster {
   StandbyStatus describe() throws IOException;
+
+  /// Like [#describe], but returns empty unless the cluster responds almost at once.
+  Optional<StandbyStatus> describePromptly() throws IOException;
+
+  /// Describes the members that respond, and fails if none does.
+  List<DescribeResponse> members() throws IOException;
+
+  void disarm(AlarmMember alarm) throws IOException;
 
   /// Returns the status after the change, which may have had no effect.
   StandbyStatus change(StandbyChange.Builder change) throws IOException;

@@ -1,8 +1,12 @@
 package io.coxswain.tools.standby;
 
+import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.standby.DescribeStandbyRequest;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
@@ -13,20 +17,29 @@ import io.coxswain.client.Failures;
 import io.coxswain.client.LogReader;
 import io.coxswain.client.MemberCall;
 import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// The gRPC client of a cluster. A failed call is retried on each other member. Not thread-safe.
 public final class GrpcCluster implements Cluster, AutoCloseable {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration HASH_TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration PROMPT_TIMEOUT = Duration.ofSeconds(2);
 
+  private final String name;
+  private final Endpoints endpoints;
+  private final AllMembers members;
   private final Connection connection;
   private final LogReader log;
 
   /// @param name the cluster's name in error messages
   public GrpcCluster(String name, Endpoints endpoints) {
+    this.name = name;
+    this.endpoints = endpoints;
+    this.members = new AllMembers(endpoints);
     this.connection = new Connection(name, endpoints);
     this.log = new LogReader(connection, fromIndex -> LogReader.request(fromIndex, CALL_TIMEOUT));
   }
@@ -41,6 +54,27 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   }
 
   @Override
+  public Optional<StandbyStatus> describePromptly() throws IOException {
+    return AllMembers.firstResponse(endpoints, GrpcCluster::describe, PROMPT_TIMEOUT);
+  }
+
+  @Override
+  public List<DescribeResponse> members() throws IOException {
+    return explained(() -> members.call(MemberCall.describe(CALL_TIMEOUT)));
+  }
+
+  @Override
+  public void disarm(AlarmMember alarm) throws IOException {
+    AlarmRequest request =
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+            .setMemberID(alarm.getMemberID())
+            .setAlarm(alarm.getAlarm())
+            .build();
+    var _ = call(MemberCall.of(MaintenanceGrpc.getAlarmMethod(), request, CALL_TIMEOUT));
+  }
+
+  @Override
   public StandbyStatus change(StandbyChange.Builder change) throws IOException {
     return call(member -> standby(member).change(change.build()));
   }
@@ -51,7 +85,8 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
 
   @Override
   public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
-    return Optional.of(log.read(fromIndex)).filter(read -> !LogReader.isReleased(fromIndex, read));
+    return Optional.of(explained(() -> log.read(fromIndex)))
+        .filter(read -> !LogReader.isReleased(fromIndex, read));
   }
 
   @Override
@@ -66,12 +101,25 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
     });
   }
 
-  <T> T call(MemberCall<T> calls) throws IOException {
-    return connection.callAnyMember(calls);
+  public <T> T call(MemberCall<T> calls) throws IOException {
+    return explained(() -> connection.callAnyMember(calls));
+  }
+
+  private interface Attempt<T> {
+    T run() throws IOException;
+  }
+
+  private <T> T explained(Attempt<T> attempt) throws IOException {
+    try {
+      return attempt.run();
+    } catch (IOException | StatusRuntimeException failed) {
+      throw ConnectionProblems.explain(name, endpoints, failed);
+    }
   }
 
   @Override
   public void close() {
     connection.close();
+    members.close();
   }
 }

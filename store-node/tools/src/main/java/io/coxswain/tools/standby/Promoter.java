@@ -1,11 +1,14 @@
 package io.coxswain.tools.standby;
 
-import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.standby.Obstacle;
+import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.client.Failures;
+import io.coxswain.tools.standby.PairTable.Match;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,37 +17,41 @@ public final class Promoter {
   /// The default increase of the revision in a forced promotion.
   public static final long BUMP_REVISION = 1_000_000_000;
 
-  /// The limit on replication steps in one catch-up. A step replays up to 256 KiB.
-  private static final int CATCH_UP_STEPS_MAX = 1000;
+  /// The limit on replication steps in one catch-up. A step replays up to 2.5 MiB.
+  private static final int CATCH_UP_STEPS_MAX = 100;
 
   /// The comparison is retried, because a compaction between the two hashes makes them
   /// incomparable.
   private static final int HASH_ATTEMPTS = 5;
 
-  private final Cluster local;
-  private final Cluster remote;
+  private final Pair pair;
   private final Replicator replicator;
   private final Consumer<String> progress;
 
   /// @param progress receives each step as a sentence
-  public Promoter(Cluster local, Cluster remote, Consumer<String> progress) {
-    this.local = local;
-    this.remote = remote;
-    this.replicator = new Replicator(local, remote, Optional.empty());
+  public Promoter(Pair pair, Consumer<String> progress) {
+    this.pair = pair;
+    this.replicator = new Replicator(pair, Optional.empty());
     this.progress = progress;
   }
 
   /// A planned switchover, which loses nothing.
   public void switchOver() throws IOException {
-    StandbyStatus standby = local.describe();
-    if (standby.getState().getRole() == Role.PRIMARY) {
+    StandbyStatus standby = pair.local().describe();
+    if (PairTable.isPrimary(standby)) {
       progress.accept("This cluster is already the primary.");
       return;
     }
-    StandbyStatus primary = checkPair(standby);
-    if (primary.getState().getRole() == Role.PRIMARY) {
+    Match match = observe(standby);
+    if (!match.replicates() || !match.localIsSecond()) {
+      throw new Conflict(match.message());
+    }
+    if (PairTable.isPrimary(match.remote())) {
+      requireNoObstacle(match);
       compareData();
       catchUp();
+      // The comparison can take minutes.
+      requireNoObstacle(observe(pair.local().describe()));
     }
     try {
       demoteAndPromote(standby);
@@ -57,41 +64,34 @@ public final class Promoter {
     progress.accept("This cluster is the primary. The other one is its standby.");
   }
 
-  /// Checks that both clusters allow a switchover, and returns the status of the primary.
-  private StandbyStatus checkPair(StandbyStatus standby) throws IOException {
-    if (standby.getState().getRole() == Role.FENCED) {
-      throw new Conflict("this cluster is fenced and cannot take over; " + Conflict.SEED_AGAIN);
-    }
-    if (standby.getIncarnation() == 0) {
-      throw new IOException("this cluster has just started; try again when all its members run");
-    }
-    StandbyStatus primary;
+  /// Fails unless the standby could take over now. It works in either site, and changes nothing.
+  public void dryRun() throws IOException {
+    Match match = observe(pair.local().describe());
+    requireNoObstacle(match);
+    progress.accept("The standby could take over now: %s.".formatted(match.message()));
+  }
+
+  private Match observe(StandbyStatus local) throws IOException {
     try {
-      primary = remote.describe();
+      return pair.observe(local);
     } catch (IOException unreachable) {
       throw new IOException(
-          "a planned switchover needs the primary: %s. Nothing was changed. If the primary is lost, add --force."
+          "a planned switchover needs both clusters: %s. Nothing was changed. If the primary is lost, add --force."
               .formatted(Failures.describe(unreachable)),
           unreachable);
     }
-    if (!Replicator.isStandbyOf(standby, primary)) {
-      throw Conflict.notPrimaryOf(standby, primary);
-    }
-    Role role = primary.getState().getRole();
-    if (role == Role.FENCED || primary.getState().getPromotion().getMustFence()) {
-      throw new Conflict("a forced promotion has separated the clusters; " + Conflict.SEED_AGAIN);
-    }
-    if (Incarnations.findEnded(standby, primary.getState().getPrimary().getIncarnation())
-        .isPresent()) {
-      throw Conflict.recoveredSuccessor();
-    }
-    if (role == Role.STANDBY
-        && (!Replicator.isStandbyOf(primary, standby)
-            || primary.getState().getPrimary().getIndex() != 0)) {
+  }
+
+  private void requireNoObstacle(Match match) throws IOException {
+    List<String> obstacles =
+        TakeoverCheck.run(pair, match, 0).getObstaclesList().stream()
+            .map(Obstacle::getMessage)
+            .toList();
+    if (!obstacles.isEmpty()) {
       throw new Conflict(
-          "the other cluster is taking over; finish its promotion before you switch back");
+          "the standby cannot take over: %s. Nothing was changed."
+              .formatted(String.join(". Also, ", obstacles)));
     }
-    return primary;
   }
 
   /// Compares the hashes of both clusters. Hashing reads all data, so this runs while the primary
@@ -100,18 +100,12 @@ public final class Promoter {
     progress.accept("Comparing the data of both clusters.");
     for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
       catchUp();
-      long revision = replicator.status().getRevision();
-      Optional<HashKVResponse> ours = local.hash(revision);
-      Optional<HashKVResponse> theirs = remote.hash(revision);
-      if (ours.isPresent()
-          && theirs.isPresent()
-          && ours.get().getCompactRevision() == theirs.get().getCompactRevision()) {
-        if (ours.get().getHash() == theirs.get().getHash()) {
-          return;
-        }
-        throw new Conflict(
-            "the clusters differ at revision %d, so nothing was changed; %s"
-                .formatted(revision, Conflict.SEED_AGAIN));
+      Match match = pair.observe();
+      if (!match.replicates() || !match.localIsSecond()) {
+        throw new Conflict(match.message());
+      }
+      if (replicator.hashesMatched() || HistoryCheck.compare(pair, match)) {
+        return;
       }
     }
     throw new IOException(
@@ -131,15 +125,17 @@ public final class Promoter {
 
   private void demoteAndPromote(StandbyStatus standby) throws IOException {
     StandbyStatus demoted =
-        remote.change(
-            StandbyChange.newBuilder()
-                .setDemote(
-                    StandbyChange.Demote.newBuilder().setSuccessor(standby.getIncarnation())));
+        pair.remote()
+            .change(
+                StandbyChange.newBuilder()
+                    .setDemote(
+                        StandbyChange.Demote.newBuilder().setSuccessor(standby.getIncarnation())));
     progress.accept("The primary has stopped accepting writes.");
     catchUp();
     StandbyStatus promoted =
-        local.change(
-            StandbyChange.newBuilder().setPromote(StandbyChange.Promote.getDefaultInstance()));
+        pair.local()
+            .change(
+                StandbyChange.newBuilder().setPromote(StandbyChange.Promote.getDefaultInstance()));
     if (promoted.getState().getRole() != Role.PRIMARY) {
       throw new Conflict(
           "this cluster is %s, and the other is %s"
@@ -148,28 +144,100 @@ public final class Promoter {
   }
 
   /// Promotes without the primary. Its writes that were not replayed are lost.
-  public void forcePromotion(long bumpRevision) throws IOException {
-    if (local.describe().getState().getRole() == Role.PRIMARY) {
+  ///
+  /// @param bumpRevision added to the highest revision that is known of either cluster
+  /// @param unfence the consent to promote a fenced cluster
+  public void forcePromotion(long bumpRevision, boolean unfence) throws IOException {
+    StandbyStatus local = pair.local().describe();
+    Optional<StandbyStatus> remote = pair.remote().describePromptly();
+    if (remote.isPresent()) {
+      pair.memory().recordRemote(remote.get());
+      Match match = PairTable.match(local, remote.get());
+      if (match.forbidsForce()) {
+        throw new Conflict(
+            "this cluster was not promoted, because its successor responds: " + match.message());
+      }
+      if (match.state() == PairState.ATTACHING && match.localIsSecond()) {
+        // The promotion then counts as later than the other cluster's.
+        replicator.attach(match);
+      }
+    }
+    if (PairTable.isPrimary(local)) {
       progress.accept("This cluster is already the primary.");
     } else {
-      StandbyStatus promoted =
-          local.change(
-              StandbyChange.newBuilder()
-                  .setForce(StandbyChange.Force.newBuilder().setBumpRevision(bumpRevision)));
-      progress.accept(
-          "This cluster is the primary, at revision %d. It lacks the other cluster's writes after revision %d."
-              .formatted(promoted.getRevision(), promoted.getState().getPromotion().getRevision()));
+      force(local, bumpRevision, unfence);
     }
+    reportAfterForce();
+  }
+
+  private void force(StandbyStatus local, long bumpRevision, boolean unfence) throws IOException {
+    if (PairTable.isFenced(local) && !unfence) {
+      throw needsConsent();
+    }
+    long bump = highestKnownRevision(local) - local.getRevision() + bumpRevision;
+    StandbyStatus promoted =
+        pair.local()
+            .change(
+                StandbyChange.newBuilder()
+                    .setForce(
+                        StandbyChange.Force.newBuilder()
+                            .setBumpRevision(bump)
+                            .setUnlessFenced(!PairTable.isFenced(local))));
+    if (!PairTable.isPrimary(promoted)) {
+      throw needsConsent();
+    }
+    progress.accept(
+        "This cluster is the primary, at revision %d. It lacks the other cluster's writes after revision %d."
+            .formatted(promoted.getRevision(), promoted.getState().getPromotion().getRevision()));
+  }
+
+  private static Conflict needsConsent() {
+    return new Conflict(
+        "this cluster is fenced, and lacks all writes of its successor. Nothing was changed. If the"
+            + " successor is lost permanently, run standby promote --force --unfence.");
+  }
+
+  private long highestKnownRevision(StandbyStatus local) {
+    // A fence below feature level 3 has no revision, so assume that the successor used the default.
+    long successor =
+        PairTable.isFenced(local) && !local.getState().hasFence()
+            ? local.getRevision() + BUMP_REVISION
+            : local.getState().getFence().getSuccessorRevision();
+    return Math.max(
+        Math.max(local.getRevision(), successor), pair.memory().highestRemoteRevision());
+  }
+
+  private void reportAfterForce() {
     try {
-      var _ = replicator.step();
-      if (replicator.status().getState().getPromotion().getForced()) {
+      TakeoverCheck.afterForce(pair)
+          .forEach(obstacle -> progress.accept("WARNING: %s.".formatted(obstacle.getMessage())));
+      Match match = replicator.reconcileRoles();
+      if (match.confirmsFence() && match.state() == PairState.FENCED) {
         progress.accept(
             "The other cluster is fenced. The command lost-writes lists its extra writes.");
+      } else if (!match.replicates()) {
+        progress.accept("WARNING: the other cluster is not fenced: %s.".formatted(match.message()));
       }
     } catch (IOException unreachable) {
       progress.accept(
-          "WARNING: the other cluster is not fenced and may still accept writes: %s. Keep clients away from it. The replicator fences it when it can be reached."
+          "WARNING: the other cluster is not fenced and may still accept writes: %s. Keep clients away from it. It is fenced when either site's replicator reaches the other site."
               .formatted(Failures.describe(unreachable)));
     }
+  }
+
+  /// Resolves a conflict of two primaries in favor of the remote one.
+  public void fenceLocal() throws IOException {
+    Match match = pair.observe();
+    if (!PairTable.isFenced(match.local())) {
+      if (match.state() != PairState.TWO_PRIMARIES) {
+        throw new Conflict(
+            "only one of two conflicting primaries can be fenced, but %s. Nothing was changed."
+                .formatted(match.message()));
+      }
+      if (!PairTable.isFenced(pair.local().change(Pair.fence(match.local(), match.remote())))) {
+        throw new IOException("this cluster was promoted or recovered meanwhile; check its status");
+      }
+    }
+    progress.accept("This cluster is fenced. Restart its clients against the other cluster.");
   }
 }

@@ -11,22 +11,43 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs the promotions that are requested from the replicator, once for each name. Thread-safe.
 public final class PromotionRequests {
   private static final Logger LOG = LoggerFactory.getLogger(PromotionRequests.class);
-  private static final String FORCE_PREFIX = "force-";
 
   private final Promotion promotion;
   private final Executor executor;
   private final Set<String> seen = new HashSet<>();
   private Optional<PromotionRequest> last = Optional.empty();
 
-  /// Promotes the local cluster over connections of its own.
+  /// What a request asks for. The first kind whose prefix starts the request's name applies.
+  public enum Kind {
+    UNFENCE("force-unfence-"),
+    FORCE("force-"),
+    FENCE("fence-"),
+    SWITCH("");
+
+    private final String prefix;
+
+    Kind(String prefix) {
+      this.prefix = prefix;
+    }
+
+    static Kind of(String name) {
+      return Stream.of(values())
+          .filter(kind -> name.startsWith(kind.prefix))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  /// Carries out a request over connections of its own.
   public interface Promotion {
-    void run(boolean force, Consumer<String> progress) throws IOException;
+    void run(Kind kind, Consumer<String> progress) throws IOException;
   }
 
   /// @param executor must not queue: a forced promotion cannot wait for a switchover that hangs
@@ -35,7 +56,7 @@ public final class PromotionRequests {
     this.executor = executor;
   }
 
-  /// @param name the request's name; the prefix `force-` requests a forced promotion
+  /// @param name the request's name, whose prefix gives its [Kind]
   public synchronized void accept(String name) {
     if (seen.add(name)) {
       last = Optional.of(PromotionRequest.newBuilder().setName(name).build());
@@ -48,16 +69,17 @@ public final class PromotionRequests {
   }
 
   private void run(String name) {
-    boolean force = name.startsWith(FORCE_PREFIX);
+    Kind kind = Kind.of(name);
     List<String> steps = new ArrayList<>();
     try {
       promotion.run(
-          force,
+          kind,
           step -> {
             steps.add(step);
             update(name, State.RUNNING, step);
           });
-      update(name, State.SUCCEEDED, force ? String.join(" ", steps) : steps.getLast());
+      update(
+          name, State.SUCCEEDED, kind == Kind.SWITCH ? steps.getLast() : String.join(" ", steps));
     } catch (IOException | RuntimeException failed) {
       update(name, State.FAILED, Failures.describe(failed));
     }

@@ -2,19 +2,21 @@ package io.coxswain.tools.standby;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.error.WireError;
 import io.coxswain.api.standby.LogPosition;
-import io.coxswain.api.standby.Promotion;
+import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.StandbyChange;
-import io.coxswain.api.standby.StandbyState;
 import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.client.Failures;
 import io.coxswain.tools.archive.ArchivedLog;
+import io.coxswain.tools.standby.PairTable.Match;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/// Replicates step by step according to the local cluster's role: a standby replays its primary's
-/// log, and a cluster that was promoted by force fences its predecessor. Not thread-safe, except
+/// Carries out the automatic transitions of the [PairTable], step by step. Not thread-safe, except
 /// for [#status()].
 public final class Replicator {
   /// The minimum size of the replay window, in entries. A member accepts a range deletion or a
@@ -22,14 +24,18 @@ public final class Replicator {
   /// is not resent with every request.
   private static final int WINDOW_MIN = 16;
 
-  private final Cluster local;
-  private final Cluster remote;
+  /// A step reads the log up to this many times, so that a catch-up spends few round trips on statuses.
+  private static final int READS_PER_STEP = 10;
+
+  private final Pair pair;
   private final Optional<ArchivedLog> archive;
   private volatile StandbyStatus status = StandbyStatus.getDefaultInstance();
 
-  /// The local cluster's incarnation ID if it has diverged from its primary, or 0. No more entries
-  /// are replayed into that incarnation.
-  private long divergedIncarnation;
+  /// The primary's cluster ID when the data was compared. Below feature level 3, a new cluster ID is
+  /// the only sign of a quorum recovery.
+  private OptionalLong comparedClusterId = OptionalLong.empty();
+
+  private boolean hashesMatched;
 
   /// The result of a step.
   public enum Progress {
@@ -42,9 +48,8 @@ public final class Replicator {
   }
 
   /// @param archive the primary's backups, for entries that its members have released
-  public Replicator(Cluster local, Cluster remote, Optional<ArchivedLog> archive) {
-    this.local = local;
-    this.remote = remote;
+  public Replicator(Pair pair, Optional<ArchivedLog> archive) {
+    this.pair = pair;
     this.archive = archive;
   }
 
@@ -53,133 +58,91 @@ public final class Replicator {
     return status;
   }
 
+  /// Whether the comparison before the first replay had a result.
+  boolean hashesMatched() {
+    return hashesMatched;
+  }
+
   public Progress step() throws IOException {
-    status = local.describe();
-    if (status.getIncarnation() == 0) {
-      throw new IOException(
-          "the local cluster is below feature level 2; a new cluster raises its level when all its"
-              + " members have started");
+    Match match = reconcileRoles();
+    if (!match.replicates()) {
+      throw new Conflict(match.message());
     }
-    StandbyState state = status.getState();
-    return switch (state.getRole()) {
-      case PRIMARY -> {
-        if (state.getPromotion().getMustFence()) {
-          fence(state.getPromotion());
-        }
-        yield Progress.CURRENT;
+    if (!match.localIsSecond()) {
+      return PairTable.isPrimary(status) ? Progress.CURRENT : Progress.SWITCHING;
+    }
+    if (match.row().action() == PairTable.Action.ATTACH) {
+      attach(match);
+      return Progress.BEHIND;
+    }
+    for (int read = 0; read < READS_PER_STEP && isReplaying(); read++) {
+      if (follow(match) == Progress.CURRENT) {
+        return Progress.CURRENT;
       }
-      case STANDBY -> state.getPrimary().getIndex() == 0 ? attach() : follow();
-      case FENCED, UNRECOGNIZED ->
-          throw new Conflict(
-              "the local cluster is fenced; list its lost writes, and then " + Conflict.SEED_AGAIN);
-    };
+    }
+    return status.getState().getSuccessor() == status.getIncarnation()
+        ? Progress.CURRENT
+        : Progress.BEHIND;
   }
 
-  private void fence(Promotion promotion) throws IOException {
-    long target = promotion.getPredecessor().getIncarnation();
-    StandbyStatus other = sendFence(target);
-    if (Incarnations.findEnded(other, target).isPresent()) {
-      // The entry must name the current incarnation, because that cluster's standbys know no other.
-      target = other.getIncarnation();
-      other = sendFence(target);
+  /// Fences a superseded cluster, in whichever site it is, and returns the resulting state.
+  Match reconcileRoles() throws IOException {
+    status = pair.local().describe();
+    Match match = pair.observe(status);
+    if (match.row().action() == PairTable.Action.FENCE) {
+      var _ = pair.second(match).change(Pair.fence(match.second(), match.first()));
+      match = pair.observe();
     }
-    // A standby of this cluster may have replaced the predecessor.
-    boolean replaced =
-        other.getState().getRole() == Role.STANDBY
-            && Incarnations.isCurrentOrEarlier(
-                status, other.getState().getPrimary().getIncarnation());
-    if (other.getIncarnation() != target && !replaced) {
-      throw Conflict.otherCluster();
+    status = match.local();
+    if (match.confirmsFence() && status.getState().getPromotion().getMustFence()) {
+      change(
+          StandbyChange.newBuilder()
+              .setFenced(StandbyChange.Fenced.newBuilder().setStartIndex(Epochs.of(status))));
     }
-    change(
-        StandbyChange.newBuilder()
-            .setFenced(
-                StandbyChange.Fenced.newBuilder().setStartIndex(promotion.getStart().getIndex())));
+    return match;
   }
 
-  private StandbyStatus sendFence(long target) throws IOException {
-    return remote.change(
-        StandbyChange.newBuilder()
-            .setFence(
-                StandbyChange.Fence.newBuilder()
-                    .setTarget(target)
-                    .setSuccessor(status.getIncarnation())));
-  }
-
-  static boolean isStandbyOf(StandbyStatus standby, StandbyStatus primary) {
-    return standby.getState().getRole() == Role.STANDBY
-        && standby.getState().getPrimary().getIncarnation() == primary.getIncarnation();
-  }
-
-  private Progress attach() throws IOException {
-    StandbyStatus successor = remote.describe();
-    if (!isStandbyOf(status, successor)) {
-      throw Conflict.notPrimaryOf(status, successor);
-    }
-    Promotion promotion = successor.getState().getPromotion();
-    long demotedIndex = status.getState().getDemotedIndex();
-    // After a forced promotion, the successor fences this cluster.
-    if (promotion.getForced() || promotion.getPredecessor().getIndex() != demotedIndex) {
-      return Progress.SWITCHING;
-    }
+  void attach(Match match) throws IOException {
     change(
         StandbyChange.newBuilder()
             .setAttach(
                 StandbyChange.Attach.newBuilder()
-                    .setDemotedIndex(demotedIndex)
-                    .setStart(promotion.getStart())));
-    return Progress.BEHIND;
+                    .setDemotedIndex(match.local().getState().getDemotedIndex())
+                    .setStart(match.remote().getState().getPromotion().getStart())));
   }
 
-  private Progress follow() throws IOException {
-    requireSameHistory(status.getIncarnation() != divergedIncarnation);
-    long successor = status.getState().getSuccessor();
-    if (successor == status.getIncarnation()) {
-      return Progress.CURRENT;
-    }
-    if (Incarnations.findEnded(status, successor).isPresent()) {
-      throw Conflict.recoveredSuccessor();
-    }
-    if (successor != 0) {
-      throw new Conflict(
-          "the primary has switched over to a third cluster; " + Conflict.SEED_AGAIN);
-    }
+  private Progress follow(Match match) throws IOException {
     LogPosition at = position();
-    Optional<ReadLogResponse> read = remote.readLog(at.getIndex() + 1);
-    if (read.isEmpty()) {
-      return replayArchive(at);
-    }
-    ReadLogResponse log = read.get();
+    Optional<ReadLogResponse> read = pair.remote().readLog(at.getIndex() + 1);
+    ReadLogResponse log = read.isPresent() ? read.get() : pair.remote().readLog(0).orElseThrow();
     if (log.getIncarnation() != at.getIncarnation()) {
-      throw Conflict.notPrimaryOf(status, remote.describe());
+      throw new IOException(
+          "the remote members belong to different histories; check --remote-endpoints");
     }
     // The position was read first, so the primary can be behind it only if it has lost entries.
-    requireSameHistory(log.getAppliedIndex() >= at.getIndex());
+    HistoryCheck.require(log.getAppliedIndex() >= at.getIndex(), pair, match);
+    if (match.state() == PairState.FOLLOWING
+        && !comparedClusterId.equals(OptionalLong.of(log.getClusterId()))) {
+      hashesMatched = HistoryCheck.compare(pair, match);
+      comparedClusterId = OptionalLong.of(log.getClusterId());
+    }
+    if (read.isEmpty()) {
+      return replayArchive(log.getClusterId(), at);
+    }
     replay(at.getIndex() + 1, log.getEntriesList());
     if (!isReplaying() || position().getIndex() < log.getAppliedIndex()) {
       return Progress.BEHIND;
     }
-    requireSameHistory(
-        position().getIndex() > log.getAppliedIndex() || status.getRevision() == log.getRevision());
+    HistoryCheck.require(
+        position().getIndex() > log.getAppliedIndex() || status.getRevision() == log.getRevision(),
+        pair,
+        match);
     return Progress.CURRENT;
   }
 
-  private void requireSameHistory(boolean same) throws Conflict {
-    if (!same) {
-      divergedIncarnation = status.getIncarnation();
-      throw new Conflict(
-          "the standby differs from its primary at entry %d, for example because the primary lost writes in a quorum recovery; %s"
-              .formatted(position().getIndex(), Conflict.SEED_AGAIN));
-    }
-  }
-
-  private Progress replayArchive(LogPosition at) throws IOException {
-    StandbyStatus primary = remote.describe();
-    if (!isStandbyOf(status, primary)) {
-      throw Conflict.notPrimaryOf(status, primary);
-    }
+  private Progress replayArchive(long clusterId, LogPosition at) throws IOException {
     if (archive.isPresent()
-        && archive.get().visitAfter(at.getIncarnation(), at.getIndex(), this::replay)) {
+        && archive.get().visitAfter(clusterId, at.getIncarnation(), at.getIndex(), this::replay)) {
       return Progress.BEHIND;
     }
     throw new Conflict(
@@ -221,6 +184,7 @@ public final class Replicator {
   private boolean isReplaying() {
     return status.getState().getRole() == Role.STANDBY
         && status.getState().getSuccessor() == 0
+        && !status.getState().getDiverged()
         && position().getIndex() != 0;
   }
 
@@ -229,6 +193,14 @@ public final class Replicator {
   }
 
   private void change(StandbyChange.Builder change) throws IOException {
-    status = local.change(change);
+    try {
+      status = pair.local().change(change);
+    } catch (IOException failed) {
+      if (!Failures.is(failed, WireError.NO_SPACE) || !SpaceAlarms.disarmIfRepaired(pair)) {
+        throw failed;
+      }
+      // A member that is still full raises the alarm again soon, so the retry cannot wait.
+      status = pair.local().change(change);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.coxswain.tools.standby;
 
+import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.api.standby.StandbyStatus;
@@ -12,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.ToDoubleFunction;
 
-/// Runs a [Replicator] continuously, and reports its lag.
+/// Runs a [Replicator] and a [PairMonitor] continuously, and reports their results.
 public final class ReplicatorLoop {
   /// Each poll is a linearizable read in both clusters.
   private static final Duration STANDBY_POLL = Duration.ofMillis(100);
@@ -21,6 +22,7 @@ public final class ReplicatorLoop {
   private static final Duration RETRY_MAX = Duration.ofSeconds(5);
 
   private final Replicator replicator;
+  private final PairMonitor monitor;
   private final Worker worker = new Worker(this::step, RETRY_MAX);
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -30,8 +32,17 @@ public final class ReplicatorLoop {
 
   private volatile boolean caughtUp;
 
-  public ReplicatorLoop(Replicator replicator) {
+  public ReplicatorLoop(Replicator replicator, PairMonitor monitor) {
     this.replicator = replicator;
+    this.monitor = monitor;
+    registerGauge(
+        "takeover_ready",
+        "1 if the standby of this pair could take over now.",
+        report -> report.hasTakeover() && report.getTakeover().getObstaclesCount() == 0 ? 1 : 0);
+    registerGauge(
+        "two_primaries",
+        "1 if both clusters accept writes, and a person has to choose one.",
+        report -> report.getTakeover().getState() == PairState.TWO_PRIMARIES ? 1 : 0);
     registerGauge(
         "lag_seconds",
         "Age of the newest moment for which the standby is known to have all of its primary's"
@@ -52,14 +63,20 @@ public final class ReplicatorLoop {
   /// @param fatal called when an error terminates the loop
   public void start(Thread.UncaughtExceptionHandler fatal) {
     worker.start(new CountDownLatch(1), fatal);
+    new Worker(monitor::step, PairMonitor.INTERVAL).start(new CountDownLatch(1), fatal);
   }
 
   private Duration step() throws IOException {
     long began = System.nanoTime();
-    Replicator.Progress progress = replicator.step();
-    if (progress == Replicator.Progress.CURRENT) {
-      caughtUpAtNanos = began;
-      caughtUp = true;
+    Replicator.Progress progress = Replicator.Progress.BEHIND;
+    try {
+      progress = replicator.step();
+    } finally {
+      // A primary has all writes, whatever the other cluster responds.
+      if (progress == Replicator.Progress.CURRENT || isPrimary(replicator.status())) {
+        caughtUpAtNanos = began;
+        caughtUp = true;
+      }
     }
     if (progress == Replicator.Progress.BEHIND) {
       return Duration.ZERO;
@@ -73,7 +90,8 @@ public final class ReplicatorLoop {
 
   public ReplicatorReport report() {
     StandbyStatus status = replicator.status();
-    ReplicatorReport.Builder report = ReplicatorReport.newBuilder().setCaughtUp(caughtUp);
+    ReplicatorReport.Builder report =
+        monitor.report().toBuilder().setCaughtUp(caughtUp || isPrimary(status));
     if (status.getRevision() != 0) {
       report.setLocal(status);
     }

@@ -10,19 +10,23 @@ import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.etcd.AuthEnableRequest;
 import io.coxswain.api.etcd.AuthRoleAddRequest;
 import io.coxswain.api.etcd.AuthUserAddRequest;
+import io.coxswain.api.etcd.AuthUserChangePasswordRequest;
 import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.LeaseKeepAliveRequest;
+import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.client.Connection;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
+import io.grpc.Metadata;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -48,6 +52,7 @@ class StandbyIT {
   private static final long LEASE = 7;
 
   @TempDir Path directory;
+  private String password = "pw";
 
   @Test
   void aPairSwitchesOverAndBackAndThenFailsOver() throws Exception {
@@ -61,6 +66,8 @@ class StandbyIT {
       seed(west, east);
       try (HelperProcess<ReplicatorReport> replicator = replicator(west, east)) {
         followsThePrimary(east, west, replicator);
+        rotatesThePassword(east, west, replicator);
+        checksBeforehand(east, west, replicator);
         switchesUnderAWriter(east, west);
         replicator.kill();
         failsOver(east, west, replicator);
@@ -206,6 +213,54 @@ class StandbyIT {
     standby("status", west, east).succeedsWith("revision %d, standby of".formatted(revision));
   }
 
+  private void rotatesThePassword(
+      MemberProcess east, MemberProcess west, HelperProcess<ReplicatorReport> replicator)
+      throws Exception {
+    Files.writeString(directory.resolve("previous-password"), password);
+    password = "new";
+    Files.writeString(directory.resolve("password"), password);
+    var _ =
+        east.auth()
+            .userChangePassword(
+                AuthUserChangePasswordRequest.newBuilder()
+                    .setName("root")
+                    .setPassword(password)
+                    .build());
+    replicator.kill();
+    replicator.restart();
+    var _ = logIn(east);
+    long revision = east.put("rotated", "1");
+    replicator.await(report -> report.getLocal().getRevision() == revision);
+    Files.delete(directory.resolve("previous-password"));
+    var _ = logIn(west);
+  }
+
+  private void checksBeforehand(
+      MemberProcess east, MemberProcess west, HelperProcess<ReplicatorReport> replicator)
+      throws Exception {
+    replicator.await(
+        report -> report.hasTakeover() && report.getTakeover().getObstaclesCount() == 0);
+    assertThat(replicator.page("/metrics")).contains("coxswain_standby_takeover_ready ");
+    standby("promote", east, west, "--dry-run").succeedsWith("The standby could take over now");
+    List<String> check =
+        List.of(
+            "standby",
+            "check-bootstrap",
+            "--remote-endpoints=" + east.clientUrl(),
+            "--remote-credentials=" + directory);
+    assertThat(new CommandRunner(directory).run(check).exitCode()).isEqualTo(3);
+  }
+
+  private static void watchWithRequiredLeader(MemberProcess member) throws Exception {
+    Metadata headers = new Metadata();
+    headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+    var _ =
+        WatchGrpc.newBlockingV2Stub(member.lease().getChannel())
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            .watch()
+            .read();
+  }
+
   /// The writer turns to the other cluster after each rejection. Every acknowledged write must get the next revision.
   private void switchesUnderAWriter(MemberProcess east, MemberProcess west) throws Exception {
     long first = east.readIndex() + 1;
@@ -261,6 +316,8 @@ class StandbyIT {
     east.await("a login", () -> logIn(east));
     assertThatThrownBy(() -> east.put("a", "1")).hasMessageContaining("this cluster is fenced");
     assertThat(role(east)).isEqualTo(StandbyState.Role.FENCED);
+    assertThatThrownBy(() -> watchWithRequiredLeader(east)).hasMessageContaining("no leader");
+    standby("promote", east, west, "--force").failsWith("this cluster is fenced");
     standby("lost-writes", west, east, "--values").succeedsWith(lost + " put lost secret\n");
 
     east.kill();
@@ -309,8 +366,8 @@ class StandbyIT {
     return member.admin().describe(DescribeRequest.getDefaultInstance()).getRole();
   }
 
-  private static boolean logIn(MemberProcess member) {
-    member.logIn("root", "pw");
+  private boolean logIn(MemberProcess member) {
+    member.logIn("root", password);
     return true;
   }
 

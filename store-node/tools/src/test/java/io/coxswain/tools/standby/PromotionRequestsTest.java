@@ -4,18 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.standby.PromotionRequest;
 import io.coxswain.api.standby.PromotionRequest.State;
+import io.coxswain.tools.standby.PromotionRequests.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PromotionRequestsTest {
   private final List<Runnable> started = new ArrayList<>();
   private final PromotionRequests requests =
       new PromotionRequests(
-          (force, progress) -> {
+          (kind, progress) -> {
             progress.accept("First.");
-            if (!force) {
+            if (kind == Kind.SWITCH) {
               throw new IOException("the primary is unreachable");
             }
             progress.accept("Second.");
@@ -41,6 +43,12 @@ class PromotionRequestsTest {
 
     started.reversed().forEach(Runnable::run);
     assertThat(requests.last()).contains(request("force-1", State.SUCCEEDED, "First. Second."));
+  }
+
+  @Test
+  void thePrefixGivesTheKind() {
+    assertThat(Stream.of("switch-1", "force-1", "force-unfence-1", "fence-1").map(Kind::of))
+        .containsExactly(Kind.SWITCH, Kind.FORCE, Kind.UNFENCE, Kind.FENCE);
   }
 
   private static PromotionRequest request(String name, State state, String message) {

@@ -9,7 +9,6 @@ import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.raftpb.TenantChange;
 import io.coxswain.server.statemachine.apply.LoggedState;
-import java.util.List;
 import java.util.Random;
 
 /// Sends random requests whose effect depends on everything that a standby must track: users, tenants, alarms and the timing.
@@ -59,15 +58,25 @@ final class RandomClient {
   }
 
   static void disarm(LoggedState cluster) {
-    for (AlarmType type : List.of(AlarmType.NOSPACE, AlarmType.CORRUPT)) {
-      InternalRaftRequest.Builder request = InternalRaftRequest.newBuilder();
-      request
-          .getAlarmBuilder()
-          .setMemberID(1)
-          .setAlarm(type)
-          .setAction(AlarmRequest.AlarmAction.DEACTIVATE);
-      cluster.propose(request);
-    }
+    setAlarm(cluster, AlarmType.NOSPACE, false);
+    setAlarm(cluster, AlarmType.CORRUPT, false);
+  }
+
+  static void setAlarm(LoggedState cluster, AlarmType type, boolean active) {
+    InternalRaftRequest.Builder request = InternalRaftRequest.newBuilder();
+    request
+        .getAlarmBuilder()
+        .setMemberID(1)
+        .setAlarm(type)
+        .setAction(
+            active ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE);
+    cluster.propose(request);
+  }
+
+  static void compact(LoggedState cluster) {
+    InternalRaftRequest.Builder request = InternalRaftRequest.newBuilder();
+    request.getCompactionBuilder().setRevision(cluster.revision());
+    cluster.propose(request);
   }
 
   private void changeUsers(InternalRaftRequest.Builder request) {

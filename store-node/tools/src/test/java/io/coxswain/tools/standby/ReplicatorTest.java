@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
+import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.server.statemachine.apply.LoggedState;
@@ -64,19 +65,19 @@ class ReplicatorTest {
   @Test
   void aForcedPromotionFencesThePrimaryWhenItReturns() throws IOException {
     east.disturbance = DOWN;
-    Promoter promoter = new Promoter(west, east, printed::add);
+    Promoter promoter = new Promoter(west.pairedWith(east), printed::add);
     assertThatThrownBy(promoter::switchOver)
         .hasMessageContainingAll("Nothing was changed", "--force");
 
-    promoter.forcePromotion(1000);
+    promoter.forcePromotion(1000, false);
 
     assertThat(printed.getLast()).startsWith("WARNING: the other cluster is not fenced");
     assertThat(west.state.put("a", "west")).isTrue();
     east.disturbance = () -> {};
-    replicator(west, east).step();
+    replicator(west, east).reconcileRoles();
     assertThat(east.state.put("a", "east")).isFalse();
     assertThat(west.describe().getState().getPromotion().getMustFence()).isFalse();
-    assertThatThrownBy(new Promoter(east, west, printed::add)::switchOver)
+    assertThatThrownBy(new Promoter(east.pairedWith(west), printed::add)::switchOver)
         .hasMessageContaining("this cluster is fenced");
   }
 
@@ -89,29 +90,29 @@ class ReplicatorTest {
             DOWN.happen();
           }
         };
-    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+    assertThatThrownBy(new Promoter(west.pairedWith(east), printed::add)::switchOver)
         .hasMessageContaining("the switchover is incomplete");
 
     west.disturbance = DOWN;
-    new Promoter(east, west, printed::add).forcePromotion(1000);
+    new Promoter(east.pairedWith(west), printed::add).forcePromotion(1000, false);
 
     assertThat(east.state.content()).contains("a=1");
     west.disturbance = () -> {};
-    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
-        .hasMessageContaining("a forced promotion has separated the clusters");
-    replicator(east, west).step();
-    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+    assertThatThrownBy(new Promoter(west.pairedWith(east), printed::add)::switchOver)
+        .hasMessageContaining("a later promotion has made the other cluster the primary");
+    replicator(east, west).reconcileRoles();
+    assertThatThrownBy(new Promoter(west.pairedWith(east), printed::add)::switchOver)
         .hasMessageContaining("this cluster is fenced");
   }
 
   @Test
   void aPrimaryThatIsDemotedBeforeItsStandbyHasAttachedCanStillBeFollowed() throws IOException {
-    new Promoter(west, east, printed::add).switchOver();
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
     west.state.put("a", "1");
     west.change(
         StandbyChange.newBuilder().setDemote(StandbyChange.Demote.newBuilder().setSuccessor(EAST)));
 
-    new Promoter(east, west, printed::add).switchOver();
+    new Promoter(east.pairedWith(west), printed::add).switchOver();
 
     assertThat(east.state.role().isPrimary()).isTrue();
     assertThat(east.state.content()).contains("a=1");
@@ -123,9 +124,9 @@ class ReplicatorTest {
     stranger.state.put("a", "1");
 
     assertThatThrownBy(replicator(west, stranger)::step).hasMessageContaining("--remote-endpoints");
-    assertThatThrownBy(new Promoter(west, stranger, printed::add)::switchOver)
+    assertThatThrownBy(new Promoter(west.pairedWith(stranger), printed::add)::switchOver)
         .hasMessageContaining("--remote-endpoints");
-    new Promoter(west, stranger, printed::add).forcePromotion(1000);
+    new Promoter(west.pairedWith(stranger), printed::add).forcePromotion(1000, false);
 
     assertThat(printed.getLast()).contains("is not fenced", "--remote-endpoints");
     assertThat(stranger.state.put("a", "2")).isTrue();
@@ -140,34 +141,26 @@ class ReplicatorTest {
     assertThatThrownBy(replicator(west, recovered)::step)
         .hasMessageContaining("differs from its primary");
     recovered.state.put("a", "other");
-    assertThatThrownBy(new Promoter(west, recovered, printed::add)::switchOver)
-        .hasMessageContaining("the clusters differ at revision 2");
+    assertThatThrownBy(new Promoter(west.pairedWith(recovered), printed::add)::switchOver)
+        .hasMessageContaining("differs from its primary");
     assertThat(recovered.state.role().isPrimary()).isTrue();
   }
 
   @Test
   void releasedEntriesAreReadFromTheBackups() throws IOException {
-    Archives archives =
-        new Archives(
-            new DirectoryStore(directory.resolve("backups")),
-            Codec.PLAIN,
-            Scratch.createIn(directory));
+    Archives archives = archives();
     Archive archive = archives.get("c0", 1);
-    archive.putSnapshot(
-        Archive.idAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
-    archive.putManifest(
-        Manifest.newBuilder().setId(Archive.idAt(Instant.EPOCH)).setIncarnation(EAST).build());
     for (int i = 0; i < 30; i++) {
       east.state.put("key" + i, "value");
     }
     east.firstIndex = 25;
-    Replicator replicator = new Replicator(west, east, Optional.of(new ArchivedLog(archives)));
+    Replicator replicator =
+        new Replicator(west.pairedWith(east), Optional.of(new ArchivedLog(archives)));
     assertThatThrownBy(replicator(west, east)::step).hasMessageContaining("--storage");
     assertThatThrownBy(replicator::step).hasMessageContaining("its backups do not have it");
     ship(archive, 1, 10);
     ship(archive, 8, 26);
 
-    assertThat(replicator.step()).isEqualTo(Replicator.Progress.BEHIND);
     assertThat(replicator.step()).isEqualTo(Replicator.Progress.CURRENT);
 
     assertThat(west.state.content()).isEqualTo(east.state.content());
@@ -189,11 +182,11 @@ class ReplicatorTest {
 
     assertThatThrownBy(replicator(west, east)::step)
         .hasMessageContainingAll("from revision 1", "is at revision 2", "--force");
-    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+    assertThatThrownBy(new Promoter(west.pairedWith(east), printed::add)::switchOver)
         .hasMessageContaining("quorum recovery");
     assertThat(west.state.content()).isEqualTo(before);
 
-    new Promoter(west, east, printed::add).forcePromotion(1000);
+    new Promoter(west.pairedWith(east), printed::add).forcePromotion(1000, false);
     assertThat(west.state.content()).contains("a=before");
     assertThat(east.state.put("a", "fenced")).isFalse();
   }
@@ -207,11 +200,11 @@ class ReplicatorTest {
     UnreliableCluster north = cluster(7);
     north.state.follow(east.state);
 
-    new Promoter(west, east, printed::add).forcePromotion(1000);
+    new Promoter(west.pairedWith(east), printed::add).forcePromotion(1000, false);
 
     assertThat(west.describe().getState().getPromotion().getMustFence()).isFalse();
     assertThat(east.state.put("a", "rejected")).isFalse();
-    replicator(north, east).step();
+    assertThatThrownBy(replicator(north, east)::step).isInstanceOf(Conflict.class);
     assertThat(north.state.content()).isEqualTo(east.state.content());
   }
 
@@ -222,9 +215,9 @@ class ReplicatorTest {
     replicator(west, east).step();
     west.state.recoverAs(7);
 
-    new Promoter(west, east, printed::add).switchOver();
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
     west.state.put("b", "2");
-    new Promoter(east, west, printed::add).switchOver();
+    new Promoter(east.pairedWith(west), printed::add).switchOver();
 
     assertThat(east.state.content()).contains("a=1", "b=2");
   }
@@ -232,21 +225,85 @@ class ReplicatorTest {
   @Test
   void aPromotionThatARecoveryHasLostIsNotRepeatedWithoutForce() throws IOException {
     west.state.flush();
-    new Promoter(west, east, printed::add).switchOver();
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
     west.state.put("a", "1");
     replicator(east, west).step();
     replicator(east, west).step();
     west.state.recoverAs(7);
-    replicator(west, east).step();
 
     String remedy = "promote the cluster that has the higher revision with --force";
     assertThatThrownBy(replicator(west, east)::step).hasMessageContaining(remedy);
-    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+    assertThatThrownBy(new Promoter(west.pairedWith(east), printed::add)::switchOver)
         .hasMessageContaining(remedy);
 
-    new Promoter(east, west, printed::add).forcePromotion(1000);
+    new Promoter(east.pairedWith(west), printed::add).forcePromotion(1000, false);
     assertThat(east.state.content()).contains("a=1");
     assertThat(west.describe().getState().getRole()).isEqualTo(StandbyState.Role.FENCED);
+  }
+
+  @Test
+  void theArchiveOfALostHistoryIsNotReplayedEvenIfItHasTheSameIncarnation() throws IOException {
+    Archives archives = archives();
+    east.state.flush();
+    east.state.put("lost", "1");
+    ship(archives.get("c0", 1), 1, 2);
+    east.state.rollBack(true);
+    east.state.put("kept", "1");
+    east.firstIndex = 3;
+
+    assertThatThrownBy(
+            new Replicator(west.pairedWith(east), Optional.of(new ArchivedLog(archives)))::step)
+        .hasMessageContaining("its backups do not have it");
+    assertThat(west.state.revision()).isEqualTo(1);
+  }
+
+  @Test
+  void aPrimaryThatLostItsDemotionIsFencedByEitherSite() throws IOException {
+    east.state.flush();
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
+
+    for (Replicator replicator : List.of(replicator(east, west), replicator(west, east))) {
+      east.state.recoverAs(EAST + 1);
+      assertThat(east.state.put("a", "1")).isTrue();
+      replicator.reconcileRoles();
+      assertThat(east.state.put("a", "2")).isFalse();
+    }
+  }
+
+  @Test
+  void aFullStandbyResumesAfterItsPrimaryIfItIsAsLarge() throws IOException {
+    east.state.put("a", "1");
+    RandomClient.setAlarm(east.state, AlarmType.NOSPACE, true);
+    RandomClient.setAlarm(west.state, AlarmType.NOSPACE, true);
+    assertThatThrownBy(replicator(west, east)::step).hasMessageContaining("NO_SPACE");
+    RandomClient.disarm(east.state);
+    east.member.getSpaceBuilder().setKeysBytesMax(100);
+    assertThatThrownBy(replicator(west, east)::step).hasMessageContaining("NO_SPACE");
+    west.member.getSpaceBuilder().setKeysBytesMax(100).setDiskIsLow(true);
+    assertThatThrownBy(replicator(west, east)::step).hasMessageContaining("NO_SPACE");
+
+    west.member.getSpaceBuilder().setDiskIsLow(false);
+    replicator(west, east).step();
+    assertThat(west.state.content()).contains("a=1");
+
+    RandomClient.setAlarm(west.state, AlarmType.NOSPACE, true);
+    new PairMonitor(west.pairedWith(east)).step();
+    assertThat(west.state.alarms()).as("with nothing to replay").isEmpty();
+  }
+
+  /// A storage with one backup of the primary.
+  private Archives archives() throws IOException {
+    Archives archives =
+        new Archives(
+            new DirectoryStore(directory.resolve("backups")),
+            Codec.PLAIN,
+            Scratch.createIn(directory));
+    Archive archive = archives.get("c0", 1);
+    archive.putSnapshot(
+        Archive.idAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
+    archive.putManifest(
+        Manifest.newBuilder().setId(Archive.idAt(Instant.EPOCH)).setIncarnation(EAST).build());
+    return archives;
   }
 
   private void ship(Archive archive, int first, int last) throws IOException {
@@ -262,7 +319,7 @@ class ReplicatorTest {
     archive.putSegment(first, last, batches);
   }
 
-  private static Replicator replicator(Cluster local, Cluster remote) {
-    return new Replicator(local, remote, Optional.empty());
+  private static Replicator replicator(UnreliableCluster local, Cluster remote) {
+    return new Replicator(local.pairedWith(remote), Optional.empty());
   }
 }

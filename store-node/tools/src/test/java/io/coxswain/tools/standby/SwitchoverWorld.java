@@ -69,7 +69,7 @@ public final class SwitchoverWorld implements LongConsumer {
     }
     LoggedState some = pair.get(random.nextInt(2)).state;
     boolean switching = !pair.get(primary).state.role().isPrimary();
-    if (random.nextInt(switching ? 8 : 40) == 0) {
+    if (random.nextInt(switching ? 12 : 100) == 0) {
       throw new IOException("the connection was lost");
     }
     switch (random.nextInt(60)) {
@@ -114,10 +114,10 @@ public final class SwitchoverWorld implements LongConsumer {
   }
 
   private Replicator replicator(int site) {
-    return new Replicator(pair.get(site), pair.get(1 - site), Optional.empty());
+    return new Replicator(pair.get(site).pairedWith(pair.get(1 - site)), Optional.empty());
   }
 
   private Promoter promoter(int site) {
-    return new Promoter(pair.get(site), pair.get(1 - site), _ -> {});
+    return new Promoter(pair.get(site).pairedWith(pair.get(1 - site)), _ -> {});
   }
 }

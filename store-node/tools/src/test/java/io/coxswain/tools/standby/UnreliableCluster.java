@@ -1,11 +1,16 @@
 package io.coxswain.tools.standby;
 
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.standby.RequestLimits;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.server.statemachine.apply.LoggedState;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /// A real state machine behind calls that can be disturbed.
@@ -18,6 +23,16 @@ final class UnreliableCluster implements Cluster {
   /// The entries below this index are released.
   long firstIndex = 1;
 
+  /// What the only member reports, apart from its alarms.
+  final DescribeResponse.Builder member = DescribeResponse.newBuilder();
+
+  final RequestLimits.Builder limits = RequestLimits.newBuilder();
+  Observer observer = (_, _, _) -> {};
+
+  interface Observer {
+    void changed(StandbyStatus before, StandbyChange change, StandbyStatus after);
+  }
+
   interface Disturbance {
     void happen() throws IOException;
   }
@@ -28,22 +43,58 @@ final class UnreliableCluster implements Cluster {
 
   UnreliableCluster(LoggedState state) {
     this.state = state;
+    member.getIdentityBuilder().setMemberId(1).setName("m1");
+  }
+
+  /// The pair as a new process in this cluster's site sees it.
+  Pair pairedWith(Cluster remote) {
+    return new Pair(this, remote, new PairMemory());
+  }
+
+  @Override
+  public Optional<StandbyStatus> describePromptly() {
+    try {
+      return Optional.of(describe());
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<DescribeResponse> members() throws IOException {
+    return disturbed(() ->
+        List.of(
+            member
+                .clone()
+                .mergeSpace(SpaceStatus.newBuilder().addAllAlarms(state.alarms()).build())
+                .build()));
+  }
+
+  @Override
+  public void disarm(AlarmMember alarm) {
+    RandomClient.setAlarm(state, alarm.getAlarm(), false);
   }
 
   @Override
   public StandbyStatus describe() throws IOException {
-    return disturbed(state::describe);
+    return disturbed(state::describe).toBuilder().setLimits(limits).build();
   }
 
   @Override
   public StandbyStatus change(StandbyChange.Builder change) throws IOException {
-    return disturbed(() -> state.change(change.build()));
+    return disturbed(() -> {
+      StandbyStatus before = state.describe();
+      StandbyStatus after = state.change(change.build());
+      observer.changed(before, change.build(), after);
+      return after;
+    });
   }
 
   @Override
   public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
-    return disturbed(
-        () -> Optional.of(state.readLog(fromIndex, 20)).filter(_ -> fromIndex >= firstIndex));
+    return disturbed(() ->
+        Optional.of(state.readLog(fromIndex, 20))
+            .filter(_ -> fromIndex == 0 || fromIndex >= firstIndex));
   }
 
   @Override

@@ -1,0 +1,57 @@
+package io.coxswain.tools.standby;
+
+import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.standby.StandbyChange;
+import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.tools.standby.PairTable.Match;
+import java.io.IOException;
+import java.util.Optional;
+
+/// Detects that the local standby has other data than its primary, and records that.
+final class HistoryCheck {
+  private HistoryCheck() {}
+
+  /// Compares the hashes of both clusters at the standby's revision, which reads all their data.
+  ///
+  /// @return false if a compaction has made the hashes incomparable
+  /// @throws Conflict if they differ
+  static boolean compare(Pair pair, Match match) throws IOException {
+    long revision = match.local().getRevision();
+    // The standby was read first, so the primary can be behind it only if it has lost writes.
+    require(match.remote().getRevision() >= revision, pair, match);
+    Optional<HashKVResponse> theirs = pair.remote().hash(revision);
+    if (theirs.isEmpty()) {
+      return false;
+    }
+    Optional<HashKVResponse> ours = pair.local().hash(revision);
+    if (ours.isEmpty() || ours.get().getCompactRevision() != theirs.get().getCompactRevision()) {
+      return false;
+    }
+    require(ours.get().getHash() == theirs.get().getHash(), pair, match);
+    return true;
+  }
+
+  /// Records a divergence and throws, unless `same` holds.
+  ///
+  /// @param match the state of the pair before the evidence was read
+  static void require(boolean same, Pair pair, Match match) throws IOException {
+    if (same) {
+      return;
+    }
+    Match now = pair.observe();
+    if (!Pair.isSamePhase(match.local(), now.local())
+        || !Pair.isSamePhase(match.remote(), now.remote())) {
+      throw new IOException("a cluster changed its role while the data was compared; try again");
+    }
+    pair.memory().recordDivergence(match.local());
+    StandbyStatus standby =
+        pair.local()
+            .change(
+                StandbyChange.newBuilder()
+                    .setDiverge(
+                        StandbyChange.Diverge.newBuilder()
+                            .setPrimary(match.remote().getIncarnation())));
+    throw new Conflict(
+        PairTable.match(pair.memory().withDivergence(standby), now.remote()).message());
+  }
+}

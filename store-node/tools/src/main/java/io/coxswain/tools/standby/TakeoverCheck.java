@@ -1,0 +1,116 @@
+package io.coxswain.tools.standby;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.SpaceStatus;
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.standby.Obstacle;
+import io.coxswain.api.standby.Obstacle.Kind;
+import io.coxswain.api.standby.RequestLimits;
+import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.api.standby.TakeoverReport;
+import io.coxswain.tools.standby.PairTable.Match;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Answers whether the standby could take over now. It works in either site, and changes nothing.
+public final class TakeoverCheck {
+  private final Set<Obstacle> obstacles = new LinkedHashSet<>();
+
+  private TakeoverCheck() {}
+
+  /// @param dueRevision the standby counts as behind if it has not reached this revision
+  static TakeoverReport run(Pair pair, Match match, long dueRevision) throws IOException {
+    TakeoverCheck check = new TakeoverCheck();
+    check.require(match.replicates(), Kind.PAIR_STATE, match.message());
+    if (match.replicates()) {
+      check.checkPosition(pair.first(match), match, dueRevision);
+      check.checkLimits(match.second().getLimits(), match.first().getLimits());
+      DescribeResponse primary = pair.first(match).members().getFirst();
+      pair.second(match).members().forEach(member -> check.checkMember(member, primary));
+    }
+    return TakeoverReport.newBuilder()
+        .setState(match.state())
+        .addAllObstacles(check.obstacles)
+        .build();
+  }
+
+  /// The part of the check that needs no call to the primary, for a cluster that was just forced.
+  static List<Obstacle> afterForce(Pair pair) throws IOException {
+    TakeoverCheck check = new TakeoverCheck();
+    check.checkLimits(
+        pair.local().describe().getLimits(),
+        pair.memory().remote().orElse(StandbyStatus.getDefaultInstance()).getLimits());
+    pair.local().members().forEach(member -> check.checkMember(member, member));
+    return List.copyOf(check.obstacles);
+  }
+
+  /// The highest feature level that all responding members support. The other cluster of the pair
+  /// must not be raised above it.
+  public static int supportedLevel(Cluster cluster) throws IOException {
+    return cluster.members().stream()
+        .mapToInt(member -> member.getIdentity().getFeatureLevel())
+        .min()
+        .orElseThrow();
+  }
+
+  private void checkPosition(Cluster primary, Match match, long dueRevision) throws IOException {
+    long index =
+        Math.max(match.second().getState().getPrimary().getIndex(), Epochs.of(match.first()));
+    require(
+        match.second().getRevision() >= dueRevision && primary.readLog(index + 1).isPresent(),
+        Kind.BEHIND,
+        "the standby is too far behind its primary; check the replicator in the standby's site");
+  }
+
+  private void checkLimits(RequestLimits standby, RequestLimits primary) {
+    checkLimit("--max-request-bytes", standby.getMaxRequestBytes(), primary.getMaxRequestBytes());
+    checkLimit("--max-txn-ops", standby.getMaxTxnOps(), primary.getMaxTxnOps());
+  }
+
+  /// A limit is 0 if the member's release does not report it.
+  private void checkLimit(String flag, long standby, long primary) {
+    require(
+        standby == 0 || standby >= primary,
+        Kind.REQUEST_LIMITS,
+        "the standby rejects requests that the primary accepts; raise its %s from %d to %d"
+            .formatted(flag, standby, primary));
+  }
+
+  private void checkMember(DescribeResponse member, DescribeResponse primary) {
+    SpaceStatus space = member.getSpace();
+    for (AlarmMember alarm : space.getAlarmsList()) {
+      add(
+          Kind.ALARM,
+          "the standby has a %s alarm, which rejects writes; remove its cause, and disarm it"
+              .formatted(alarm.getAlarm()));
+    }
+    String name = "member %s of the standby ".formatted(member.getIdentity().getName());
+    long quota = space.getSettings().getQuotaBytes();
+    require(
+        quota == 0 || primary.getSpace().getUsedBytes() < quota,
+        Kind.CAPACITY,
+        name + "has too small a quota for the data; raise it");
+    require(
+        primary.getSpace().getKeysBytes() <= space.getKeysBytesMax(),
+        Kind.CAPACITY,
+        name + "has too little memory for the keys; give it more");
+    require(!space.getDiskIsLow(), Kind.CAPACITY, name + "has a nearly full disk; expand it");
+    int level = primary.getIdentity().getClusterFeatureLevel();
+    require(
+        member.getIdentity().getFeatureLevel() >= level,
+        Kind.FEATURE_LEVEL,
+        name + "does not support the primary's feature level %d; upgrade it".formatted(level));
+  }
+
+  private void require(boolean condition, Kind kind, String message) {
+    if (!condition) {
+      add(kind, message);
+    }
+  }
+
+  private void add(Kind kind, String message) {
+    obstacles.add(Obstacle.newBuilder().setKind(kind).setMessage(message).build());
+  }
+}
