@@ -35,6 +35,8 @@ enum World {
   ARCHIVE("io.coxswain.tools.agent.ArchiveHistories"),
   /// A primary and its standby that switch back and forth under faults.
   SWITCHOVER("io.coxswain.tools.standby.SwitchoverWorld"),
+  /// A pair under forced promotions, recoveries, restores and rebuilt sites.
+  FAILOVER("io.coxswain.tools.standby.FailoverWorld"),
 
   /// The operator's planners, in a Kubernetes where anything may happen.
   OPERATOR("io.coxswain.operator.model.HostileKubernetes"),
