@@ -142,23 +142,19 @@ public sealed interface Step {
   default String key() {
     String object =
         switch (this) {
-          case LatchBirth _ -> "";
+          case LatchBirth _, CreateStatefulSet _, CreateFirstVolume _ -> "";
           case BeginOperation(OperationStatus operation) -> operation.member();
           case BeginRecovery(RecoveryStatus recovery) -> recovery.survivor();
           case RecordTasks(VolumeView volume, var _) -> volume.name();
           case BeginTask(TaskAnswer answer) -> answer.task().uid();
-          case CreateStatefulSet _ -> "";
           case SetRestore(RestoreStatus restore) -> restore.id();
-          case CreateFirstVolume _ -> "";
           case StartRestore(RestoreStatus restore, var _) -> restore.id();
           case DeleteRestorePod(PodView pod) -> pod.name();
           case OrderSwitch(String _, String request) -> request;
-          case DeleteStatefulSet _ -> "";
-          case OrphanPods _ -> "";
+          case DeleteStatefulSet _, OrphanPods _, UpdateTemplate _ -> "";
           case ResizeStatefulSet(StatefulSetView _, int replicas) -> "to " + replicas;
           case SetVersion(VersionStatus version) -> version.image();
           case RaiseFeatureLevel(int level) -> "to " + level;
-          case UpdateTemplate _ -> "";
           case EvictPod(PodView pod) -> pod.name();
           case DeletePod(PodView pod) -> pod.name();
           case AddLearner(String pod, long _) -> pod;
@@ -176,6 +172,45 @@ public sealed interface Step {
           case AdoptVolume(VolumeView volume) -> volume.name();
           case GrowVolume(VolumeView volume, String _) -> volume.name();
         };
-    return getClass().getSimpleName() + " " + object;
+    return label() + " " + object;
+  }
+
+  /// The value of `step` in metrics and logs. A released label must not change.
+  default String label() {
+    return switch (this) {
+      case LatchBirth _ -> "LatchBirth";
+      case BeginOperation _ -> "BeginOperation";
+      case BeginRecovery _ -> "BeginRecovery";
+      case BeginTask _ -> "BeginTask";
+      case RecordTasks _ -> "RecordTasks";
+      case SetRestore _ -> "SetRestore";
+      case CreateFirstVolume _ -> "CreateFirstVolume";
+      case StartRestore _ -> "StartRestore";
+      case DeleteRestorePod _ -> "DeleteRestorePod";
+      case OrderSwitch _ -> "OrderSwitch";
+      case CreateStatefulSet _ -> "CreateStatefulSet";
+      case DeleteStatefulSet _ -> "DeleteStatefulSet";
+      case OrphanPods _ -> "OrphanPods";
+      case ResizeStatefulSet _ -> "ResizeStatefulSet";
+      case SetVersion _ -> "SetVersion";
+      case RaiseFeatureLevel _ -> "RaiseFeatureLevel";
+      case UpdateTemplate _ -> "UpdateTemplate";
+      case EvictPod _ -> "EvictPod";
+      case DeletePod _ -> "DeletePod";
+      case AddLearner _ -> "AddLearner";
+      case Promote _ -> "Promote";
+      case RemoveMember _ -> "RemoveMember";
+      case ChangePeerUrl _ -> "ChangePeerUrl";
+      case UpdateSites _ -> "UpdateSites";
+      case MoveLeader _ -> "MoveLeader";
+      case SetTiming _ -> "SetTiming";
+      case SetTimingPolicy _ -> "SetTimingPolicy";
+      case ChangeUsers _ -> "ChangeUsers";
+      case ChangeLimits _ -> "ChangeLimits";
+      case ConfigureSpace _ -> "ConfigureSpace";
+      case DeleteVolume _ -> "DeleteVolume";
+      case AdoptVolume _ -> "AdoptVolume";
+      case GrowVolume _ -> "GrowVolume";
+    };
   }
 }
