@@ -3,12 +3,10 @@ package io.coxswain.operator.controller;
 import io.coxswain.crd.v1alpha1.StoreBackup;
 import io.coxswain.crd.v1alpha1.StoreBackupSpec;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
-import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.backup.BackupRecords;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.status.BackupReadyCheck;
-import io.coxswain.operator.storeclient.AuxiliaryClient;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
@@ -24,10 +22,10 @@ import org.slf4j.LoggerFactory;
 final class BackupMirror {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMirror.class);
 
-  private final KubernetesWriter kubernetes;
+  private final ClusterWriter kubernetes;
   private final AtomicReference<String> lastLoggedError = new AtomicReference<>("");
 
-  BackupMirror(KubernetesWriter kubernetes) {
+  BackupMirror(ClusterWriter kubernetes) {
     this.kubernetes = kubernetes;
   }
 
@@ -42,11 +40,8 @@ final class BackupMirror {
     Backups.agent(view)
         .filter(agent -> agent.report().isPresent())
         .flatMap(agent -> agent.pod().address())
-        .ifPresent(address ->
-            changes
-                .request()
-                .forEach(
-                    uid -> AuxiliaryClient.request(address, AuxiliaryAccess.token(view), uid)));
+        .ifPresent(
+            address -> changes.request().forEach(uid -> kubernetes.request(view, address, uid)));
     changes
         .create()
         .forEach((name, id) ->

@@ -1,9 +1,9 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
-import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.plan.Forecast;
 import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.schema.UntypedStoreCluster;
@@ -35,8 +35,8 @@ public final class DryRun {
       if (Rights.mayWatch(client, new Rights.Kind("", "nodes"), "")) {
         nodes.start().toCompletableFuture().join();
       }
-      Observer observer =
-          new Observer(
+      KubernetesObserver observer =
+          new KubernetesObserver(
               client,
               nodes,
               new MemberPoll(store, Thread::startVirtualThread, route),

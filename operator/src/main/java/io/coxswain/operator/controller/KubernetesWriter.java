@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.observe.ReadLimiter;
@@ -16,6 +17,7 @@ import io.coxswain.operator.schema.DefinitionCheck;
 import io.coxswain.operator.schema.UntypedStoreBackup;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.schema.UntypedStoreTask;
+import io.coxswain.operator.storeclient.AuxiliaryClient;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
@@ -57,7 +59,7 @@ import org.slf4j.LoggerFactory;
 /// Performs the controller's writes to Kubernetes. A forced server-side apply under one field
 /// manager never conflicts, so it gives no mutual exclusion. Writes that must not happen twice
 /// carry a UID or resourceVersion precondition.
-final class KubernetesWriter {
+final class KubernetesWriter implements ClusterWriter {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesWriter.class);
   private static final String FIELD_MANAGER = "coxswain-operator";
   private static final PatchContext APPLY =
@@ -103,7 +105,8 @@ final class KubernetesWriter {
   ///
   /// The writes run concurrently, so one that is rejected or delayed by a webhook does not block
   /// the others.
-  Applied apply(ClusterView view, DesiredObjects desired) {
+  @Override
+  public Applied apply(ClusterView view, DesiredObjects desired) {
     return desired.isEmpty()
         ? new Applied(Map.of(), new RefusedObjects(view.unreadable()))
         : limiter.withPermit(() -> write(view, desired));
@@ -143,12 +146,6 @@ final class KubernetesWriter {
     }
   }
 
-  /// The result of applying the desired objects.
-  ///
-  /// @param versions the resourceVersion of each applied object
-  /// @param refused the objects that could not be written or read
-  record Applied(Map<ObjectView.Key, String> versions, RefusedObjects refused) {}
-
   private String apply(HasMetadata object) {
     Map<String, String> annotations =
         new HashMap<>(
@@ -164,21 +161,23 @@ final class KubernetesWriter {
     return client.resource(merged).patch(how).getMetadata().getResourceVersion();
   }
 
-  /// The writes to PVCs.
-  VolumeWriter volumes() {
+  @Override
+  public VolumeWriter volumes() {
     return volumes;
   }
 
-  void create(StatefulSet set) {
+  @Override
+  public void create(StatefulSet set) {
     acceptWebhookChanges(client.resource(set).create());
   }
 
-  /// Creates an object, and fails if it already exists.
-  void createObject(HasMetadata object) {
+  @Override
+  public void createObject(HasMetadata object) {
     client.resource(object instanceof Pod helper ? admission.adapt(helper) : object).create();
   }
 
-  void delete(BackupView backup) {
+  @Override
+  public void delete(BackupView backup) {
     client.raw(
         "/apis/coxswain.dev/v1alpha1/namespaces/%s/storebackups/%s"
             .formatted(backup.cluster().namespace(), backup.name()),
@@ -186,15 +185,16 @@ final class KubernetesWriter {
         withUidPrecondition(backup.uid()));
   }
 
-  /// Sets the replica count, provided that the StatefulSet is unchanged since it was read.
-  void resize(ClusterNames names, StatefulSetView present, int replicas) {
+  @Override
+  public void resize(ClusterNames names, StatefulSetView present, int replicas) {
     var _ =
         patchSet(
             names, present.uid(), resourceVersionTest(present), "/spec/replicas", "" + replicas);
   }
 
-  /// Replaces the pod template, provided that the StatefulSet is unchanged since it was read.
-  void updateTemplate(ClusterNames names, StatefulSetView present, PodTemplateSpec template) {
+  @Override
+  public void updateTemplate(
+      ClusterNames names, StatefulSetView present, PodTemplateSpec template) {
     acceptWebhookChanges(
         patchSet(
             names,
@@ -249,13 +249,13 @@ final class KubernetesWriter {
     }
   }
 
-  /// See [PodAdmission#rejection].
-  Optional<String> rejectionOfNextPod(ClusterNames names, String pod) {
+  @Override
+  public Optional<String> rejectionOfNextPod(ClusterNames names, String pod) {
     return new PodAdmission(client).rejection(names, pod);
   }
 
-  /// Fails with HTTP 429 while the PDB allows no disruption.
-  void evict(ClusterNames names, PodView pod) {
+  @Override
+  public void evict(ClusterNames names, PodView pod) {
     client.raw(
         path(names, pod) + "/eviction",
         "POST",
@@ -268,7 +268,8 @@ final class KubernetesWriter {
             .build());
   }
 
-  void delete(ClusterNames names, PodView pod) {
+  @Override
+  public void delete(ClusterNames names, PodView pod) {
     DeleteOptions options = withUidPrecondition(pod.uid());
     if (pod.deleting()) {
       // Force the deletion, because the kubelet has not confirmed the first one.
@@ -281,9 +282,8 @@ final class KubernetesWriter {
     return "/api/v1/namespaces/%s/pods/%s".formatted(names.namespace(), pod.name());
   }
 
-  /// @param propagation `Foreground` deletes the pods first, so that the next StatefulSet finds
-  ///     none of them; `Orphan` keeps them
-  void delete(ClusterNames names, StatefulSetView present, String propagation) {
+  @Override
+  public void delete(ClusterNames names, StatefulSetView present, String propagation) {
     DeleteOptions options = withUidPrecondition(present.uid());
     options.setPropagationPolicy(propagation);
     client.raw(
@@ -314,8 +314,8 @@ final class KubernetesWriter {
         withUidPrecondition(surplus.uid()));
   }
 
-  /// Deletes a Secret only if it belongs to this StoreCluster or to one whose volumes it adopted.
-  void deleteSecret(ClusterView view, String name) {
+  @Override
+  public void deleteSecret(ClusterView view, String name) {
     Secret present = client.secrets().inNamespace(view.names().namespace()).withName(name).get();
     boolean ours =
         present != null
@@ -335,17 +335,14 @@ final class KubernetesWriter {
     }
   }
 
-  /// Writes the status, provided that the StoreCluster is unchanged since it was read. A concurrent
-  /// spec edit or a second operator makes the write fail, and the reconcile is retried.
-  ///
-  /// @return the StoreCluster with the new status
-  UntypedStoreCluster writeStatus(ClusterView view, StoreClusterStatus status) {
+  @Override
+  public UntypedStoreCluster writeStatus(ClusterView view, StoreClusterStatus status) {
     return writeStatus(
         view, client.getKubernetesSerialization().convertValue(status, JsonNode.class));
   }
 
-  /// The status as it will be read back, which lacks the fields that an outdated CRD has rejected.
-  StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
+  @Override
+  public StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
     return definition.asStored(names, status);
   }
 
@@ -373,8 +370,8 @@ final class KubernetesWriter {
         status);
   }
 
-  /// Writes a StoreTask's status, provided that the task is unchanged since it was read.
-  void writeStatus(TaskView task, StoreTaskStatus status) {
+  @Override
+  public void writeStatus(TaskView task, StoreTaskStatus status) {
     var _ =
         applyStatus(
             new UntypedStoreTask(),
@@ -383,8 +380,8 @@ final class KubernetesWriter {
             status);
   }
 
-  /// Writes a StoreBackup's status, provided that the backup is unchanged since it was read.
-  void writeStatus(BackupView backup, StoreBackupStatus status) {
+  @Override
+  public void writeStatus(BackupView backup, StoreBackupStatus status) {
     var _ =
         applyStatus(
             new UntypedStoreBackup(),
@@ -420,5 +417,10 @@ final class KubernetesWriter {
         .endPreconditions()
         .withPropagationPolicy("Background")
         .build();
+  }
+
+  @Override
+  public boolean request(ClusterView view, String address, String name) {
+    return AuxiliaryClient.request(address, AuxiliaryAccess.token(view), name);
   }
 }

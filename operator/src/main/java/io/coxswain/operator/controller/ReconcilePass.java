@@ -17,6 +17,7 @@ import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.StatusAssembler;
+import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -54,7 +55,7 @@ final class ReconcilePass {
   private final PlanSettings settings;
   private final Observer observer;
   private final Planner planner;
-  private final KubernetesWriter kubernetes;
+  private final ClusterWriter kubernetes;
   private final StepRunner runner;
   private final StatusWriter statusWriter;
   private final TaskStatusWriter taskWriter;
@@ -66,39 +67,36 @@ final class ReconcilePass {
 
   /// A streak of failed reconciles.
   ///
-  /// @param sinceNanos when the first of them started
-  private record Trouble(int failures, long sinceNanos) {
+  /// @param sinceMillis when the first of them started
+  private record Trouble(int failures, long sinceMillis) {
     Trouble incremented() {
-      return new Trouble(failures + 1, sinceNanos);
+      return new Trouble(failures + 1, sinceMillis);
     }
 
-    boolean isPersistent() {
+    boolean isPersistent(long nowMillis) {
       return failures >= REPORT_AFTER_FAILURES
-          || System.nanoTime() - sinceNanos >= REPORT_AFTER_DURATION.toNanos();
+          || nowMillis - sinceMillis >= REPORT_AFTER_DURATION.toMillis();
     }
   }
 
-  /// The dependencies of a reconcile.
-  record Tools(
+  ReconcilePass(
       PlanSettings settings,
       Observer observer,
       Planner planner,
-      KubernetesWriter kubernetes,
-      StepRunner runner,
+      ClusterWriter kubernetes,
+      StoreAdmin store,
       EventWriter events,
-      OperatorMetrics metrics) {}
-
-  ReconcilePass(Tools tools) {
-    this.settings = tools.settings();
-    this.observer = tools.observer();
-    this.planner = tools.planner();
-    this.kubernetes = tools.kubernetes();
-    this.runner = tools.runner();
-    this.events = tools.events();
-    this.metrics = tools.metrics();
-    this.statusWriter = new StatusWriter(tools.kubernetes());
-    this.backups = new BackupMirror(tools.kubernetes());
-    this.taskWriter = new TaskStatusWriter(tools.kubernetes());
+      OperatorMetrics metrics) {
+    this.settings = settings;
+    this.observer = observer;
+    this.planner = planner;
+    this.kubernetes = kubernetes;
+    this.runner = new StepRunner(kubernetes, store);
+    this.events = events;
+    this.metrics = metrics;
+    this.statusWriter = new StatusWriter(kubernetes);
+    this.backups = new BackupMirror(kubernetes);
+    this.taskWriter = new TaskStatusWriter(kubernetes);
   }
 
   /// The result of a reconcile.
@@ -110,7 +108,7 @@ final class ReconcilePass {
   /// Runs one reconcile, and returns empty if the cluster was deleted. Persistent failures are
   /// reported in the status.
   Optional<Result> run(ClusterNames names) {
-    long began = System.nanoTime();
+    long began = observer.upMillis();
     try {
       Optional<Result> result = reconcile(names);
       failureStreaks.remove(names);
@@ -119,7 +117,7 @@ final class ReconcilePass {
       invalidateCache(names);
       if (failureStreaks
           .merge(names, new Trouble(1, began), (before, _) -> before.incremented())
-          .isPersistent()) {
+          .isPersistent(observer.upMillis())) {
         report(names, failure);
       }
       throw failure;
@@ -164,7 +162,7 @@ final class ReconcilePass {
     }
     memories.recordObservation(view);
     runner.drainClients(view);
-    KubernetesWriter.Applied applied = kubernetes.apply(view, desired);
+    ClusterWriter.Applied applied = kubernetes.apply(view, desired);
     Decision decision = planner.decide(view, applied.refused());
     if (cached && decision instanceof Decision.Act) {
       return reconcileUncached(names);
@@ -216,7 +214,7 @@ final class ReconcilePass {
       metrics
           .counter(
               Metric.STEPS,
-              step.getClass().getSimpleName(),
+              step.label(),
               reason.pascalCase(),
               outcome.refusal().isPresent() ? "refused" : "done")
           .increment();
@@ -279,7 +277,7 @@ final class ReconcilePass {
 
   private static LoggingEventBuilder withStepFields(
       LoggingEventBuilder line, Step step, String action) {
-    return line.addKeyValue("step", step.getClass().getSimpleName()).addKeyValue("action", action);
+    return line.addKeyValue("step", step.label()).addKeyValue("action", action);
   }
 
   private static EventWriter.Subject subject(ClusterView view) {

@@ -18,10 +18,10 @@ final class StatusWriter {
   private static final long HOUR_MILLIS = 60 * 60_000;
   private static final int ASSESSMENT_WRITES_PER_HOUR_MAX = 4;
 
-  private final KubernetesWriter kubernetes;
+  private final ClusterWriter kubernetes;
   private final Map<ClusterNames, Ledger> ledgers = new ConcurrentHashMap<>();
 
-  StatusWriter(KubernetesWriter kubernetes) {
+  StatusWriter(ClusterWriter kubernetes) {
     this.kubernetes = kubernetes;
   }
 

@@ -3,7 +3,6 @@ package io.coxswain.operator.controller;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.membership.ClientDrain;
-import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.decision.TaskAnswer;
 import io.coxswain.operator.event.Reason;
@@ -14,7 +13,6 @@ import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.TaskStatuses;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
-import io.coxswain.operator.storeclient.AuxiliaryClient;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.SiteRecord;
@@ -33,10 +31,10 @@ import java.util.function.Function;
 
 /// Executes one step with its preconditions. It makes no decisions.
 final class StepRunner {
-  private final KubernetesWriter kubernetes;
+  private final ClusterWriter kubernetes;
   private final StoreAdmin store;
 
-  StepRunner(KubernetesWriter kubernetes, StoreAdmin store) {
+  StepRunner(ClusterWriter kubernetes, StoreAdmin store) {
     this.kubernetes = kubernetes;
     this.store = store;
   }
@@ -70,7 +68,7 @@ final class StepRunner {
               () -> kubernetes.createObject(AuxiliaryObjects.restorePod(view, restore, source)));
       case Step.DeleteRestorePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
       case Step.OrderSwitch(String address, String request) ->
-          AuxiliaryClient.request(address, AuxiliaryAccess.token(view), request)
+          kubernetes.request(view, address, request)
               ? new Outcome.Done()
               : new Outcome.NotDone("its pod did not respond");
       case Step.BeginTask(TaskAnswer answer) ->

@@ -3,9 +3,9 @@ package io.coxswain.operator.controller;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.metrics.OperatorMetrics;
+import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
-import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.plan.Planner;
 import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.schema.UntypedStoreCluster;
@@ -55,8 +55,8 @@ public final class StoreClusterController implements AutoCloseable {
     this.client = client;
     this.nodes = new NodeWatch(client, upMillis);
     KubernetesWriter writer = new KubernetesWriter(client);
-    Observer observer =
-        new Observer(
+    KubernetesObserver observer =
+        new KubernetesObserver(
             client,
             nodes,
             new MemberPoll(store, (Executor) calls),
@@ -64,16 +64,9 @@ public final class StoreClusterController implements AutoCloseable {
             clock,
             upMillis,
             platform);
-    ReconcilePass pass =
-        new ReconcilePass(
-            new ReconcilePass.Tools(
-                settings,
-                observer,
-                new Planner(settings),
-                writer,
-                new StepRunner(writer, store),
-                new EventWriter(client, clock),
-                metrics));
+    EventWriter events = new EventWriter(client, clock);
+    Planner planner = new Planner(settings);
+    var pass = new ReconcilePass(settings, observer, planner, writer, store, events, metrics);
     SimpleInboundEventSource<UntypedStoreCluster> triggers =
         new SimpleInboundEventSource<>("store-pulse");
     leaderWatcher = new LeaderWatcher(store::watchLeader, listener(pass, triggers), upMillis);

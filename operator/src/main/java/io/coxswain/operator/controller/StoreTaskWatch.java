@@ -3,7 +3,7 @@ package io.coxswain.operator.controller;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.decision.TaskAnswer;
-import io.coxswain.operator.observe.Observer;
+import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.schema.StoreBackupReader;
 import io.coxswain.operator.schema.StoreTaskReader;
 import io.coxswain.operator.schema.UntypedStoreBackup;
@@ -40,7 +40,7 @@ final class StoreTaskWatch implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
   private final KubernetesClient client;
-  private final Observer observer;
+  private final KubernetesObserver observer;
   private final TaskStatusWriter writer;
   private final BackupMirror backups;
   private final Consumer<ClusterNames> triggerReconcile;
@@ -59,7 +59,7 @@ final class StoreTaskWatch implements AutoCloseable {
   /// @param upMillis a monotonic clock, in milliseconds
   StoreTaskWatch(
       KubernetesClient client,
-      Observer observer,
+      KubernetesObserver observer,
       Consumer<ClusterNames> triggerReconcile,
       Clock clock,
       LongSupplier upMillis) {

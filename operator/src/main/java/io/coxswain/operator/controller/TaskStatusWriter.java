@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 final class TaskStatusWriter {
   private static final Logger LOG = LoggerFactory.getLogger(TaskStatusWriter.class);
 
-  private final KubernetesWriter kubernetes;
+  private final ClusterWriter kubernetes;
 
   private final AtomicReference<String> lastLoggedError = new AtomicReference<>("");
 
-  TaskStatusWriter(KubernetesWriter kubernetes) {
+  TaskStatusWriter(ClusterWriter kubernetes) {
     this.kubernetes = kubernetes;
   }
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Writes to the members' PVCs. Each write has the PVC's UID as its precondition.
-final class VolumeWriter {
+final class VolumeWriter implements ClusterWriter.Volumes {
   private final KubernetesClient client;
 
   VolumeWriter(KubernetesClient client) {
@@ -26,7 +26,8 @@ final class VolumeWriter {
   }
 
   /// Requests a larger size, and clears the fingerprint of the spec that created the PVC. A bound PVC always has an annotation map to patch.
-  void grow(ClusterView view, VolumeView volume, String size) {
+  @Override
+  public void grow(ClusterView view, VolumeView volume, String size) {
     ClusterNames names = view.names();
     String patch =
         """
@@ -51,7 +52,8 @@ final class VolumeWriter {
         .patch(KubernetesWriter.JSON_PATCH, patch);
   }
 
-  void delete(ClusterNames names, VolumeView volume) {
+  @Override
+  public void delete(ClusterNames names, VolumeView volume) {
     client.raw(
         "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
             .formatted(names.namespace(), volume.name()),
@@ -59,8 +61,8 @@ final class VolumeWriter {
         KubernetesWriter.withUidPrecondition(volume.uid()));
   }
 
-  /// Labels a PVC with its new StoreCluster, and records the previous one.
-  void adopt(ClusterView view, VolumeView volume) {
+  @Override
+  public void adopt(ClusterView view, VolumeView volume) {
     merge(
         view.names(),
         volume,
@@ -74,7 +76,8 @@ final class VolumeWriter {
                         String.join(",", volume.ownersAfterAdoption())))));
   }
 
-  void recordTasks(ClusterNames names, Step.RecordTasks step) {
+  @Override
+  public void recordTasks(ClusterNames names, Step.RecordTasks step) {
     Map<String, String> annotation =
         Map.of(ClusterNames.SUCCEEDED_TASKS_ANNOTATION, String.join("\n", step.lines()));
     merge(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));

@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +27,16 @@ public final class EventWriter {
   /// The API server's own limit.
   private static final int MESSAGE_CHARACTERS_MAX = 1000;
 
-  private final KubernetesClient client;
+  private final Consumer<Event> sink;
   private final Clock clock;
 
   public EventWriter(KubernetesClient client, Clock clock) {
-    this.client = client;
+    this(event -> write(client, event), clock);
+  }
+
+  /// Passes the Events to `sink` instead of an API server.
+  public EventWriter(Consumer<Event> sink, Clock clock) {
+    this.sink = sink;
     this.clock = clock;
   }
 
@@ -39,7 +45,7 @@ public final class EventWriter {
 
   /// Emits a Normal Event.
   public void emitNormal(Subject subject, Reason reason, String message) {
-    write(event(subject, "Normal", reason, message));
+    sink.accept(event(subject, "Normal", reason, message));
   }
 
   /// Emits a Warning Event, or updates the count of the existing Event for the same failure.
@@ -55,13 +61,13 @@ public final class EventWriter {
             "%s.%08x"
                 .formatted(subject.name(), List.of(subject.uid(), reason.name(), key).hashCode()));
     event.setCount(times);
-    write(event);
+    sink.accept(event);
   }
 
-  private void write(Event event) {
+  private static void write(KubernetesClient client, Event event) {
     try {
       boolean aggregated = event.getMetadata().getName() != null;
-      if (!aggregated || !updateIfExists(event)) {
+      if (!aggregated || !updateIfExists(client, event)) {
         client.resource(event).create();
       }
     } catch (KubernetesClientException failure) {
@@ -74,7 +80,7 @@ public final class EventWriter {
 
   /// Updates an existing Event. Returns false if there is none, as when it has expired after an
   /// hour.
-  private boolean updateIfExists(Event event) {
+  private static boolean updateIfExists(KubernetesClient client, Event event) {
     try {
       client
           .v1()

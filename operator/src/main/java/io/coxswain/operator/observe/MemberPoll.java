@@ -99,14 +99,15 @@ public final class MemberPoll {
                 executor));
       }
     }
-    CompletableFuture<?> gracePeriod =
-        leaderAnswered.thenRunAsync(
-            () -> {},
-            CompletableFuture.delayedExecutor(
-                timed.deadlines().followerGrace().toMillis(), TimeUnit.MILLISECONDS, executor));
-    CompletableFuture.anyOf(
-            CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)), gracePeriod)
-        .join();
+    CompletableFuture<?> all = CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new));
+    if (!all.isDone() || all.isCompletedExceptionally()) {
+      CompletableFuture<?> gracePeriod =
+          leaderAnswered.thenRunAsync(
+              () -> {},
+              CompletableFuture.delayedExecutor(
+                  timed.deadlines().followerGrace().toMillis(), TimeUnit.MILLISECONDS, executor));
+      CompletableFuture.anyOf(all, gracePeriod).join();
+    }
     SortedMap<String, Answer<MemberReport>> known = new TreeMap<>(answers);
     pods.forEach(pod ->
         known.putIfAbsent(

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Asks the members of the other sites at their peer URLs, and confirms the leader wherever it is.
-public final class SitePoll {
+final class SitePoll {
   private final MemberPoll members;
   private final ClusterView view;
   private final MemberPoll.Known known;
@@ -45,7 +45,7 @@ public final class SitePoll {
   /// Adds the leader and the other sites to a view that has the responses of its own pods.
   ///
   /// @param minAvailable see [SitesView]
-  public static ClusterView complete(
+  static ClusterView complete(
       MemberPoll members, ClusterView local, Optional<Integer> minAvailable) {
     return new SitePoll(members, local).poll(minAvailable);
   }

@@ -33,8 +33,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Chooses the next step by evaluating the rules in priority order. Safety comes before progress,
-/// and only one change is in flight at a time.
-public final class Planner {
+/// and only one change is in flight at a time. The test model extends it to record the decisions.
+public class Planner {
   static final List<Rule> RULES =
       List.of(
           new StopAtPrunedFields(),
@@ -91,6 +91,9 @@ public final class Planner {
   /// The desired status of each unfinished StoreTask, given the decision for the same view.
   public List<TaskAnswer> taskStatuses(
       ClusterView view, RefusedObjects refused, Decision decision) {
+    if (view.tasks().orElse(List.of()).isEmpty()) {
+      return List.of();
+    }
     Situation situation = Situation.of(view, settings, refused);
     // A task waits only for the task rule or for a rule that stops later rules, so the waits of
     // other rules are not reported in its status.

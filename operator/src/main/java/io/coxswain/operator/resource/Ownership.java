@@ -1,7 +1,7 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.StoreCluster;
-import io.coxswain.operator.observe.Observer;
+import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -19,8 +19,8 @@ public final class Ownership {
 
   /// The formats with which the observer reads this package's objects. They are defined here
   /// because the CLI cannot load the controller.
-  public static final Observer.Words FORMATS =
-      new Observer.Words(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
+  public static final KubernetesObserver.Words FORMATS =
+      new KubernetesObserver.Words(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
 
   /// Argo CD also tracks objects by this label, and prunes those that have no owner and are not in
   /// Git.

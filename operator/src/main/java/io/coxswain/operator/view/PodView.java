@@ -1,5 +1,6 @@
 package io.coxswain.operator.view;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /// One of the cluster's pods. "Its container" is Coxswain's [OwnContainer], never a sidecar.
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// @param restarts its container's restart count
 /// @param lastError its container's last termination message
 /// @param template identifies the pod template it was created from
+@RecordBuilder
 public record PodView(
     String name,
     String uid,
@@ -22,4 +24,5 @@ public record PodView(
     boolean deleting,
     int restarts,
     Optional<String> lastError,
-    TemplateMark template) {}
+    TemplateMark template)
+    implements PodViewBuilder.With {}

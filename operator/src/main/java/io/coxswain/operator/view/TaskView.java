@@ -2,6 +2,7 @@ package io.coxswain.operator.view;
 
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,6 +12,7 @@ import java.util.List;
 /// @param spec the part of the spec that could be parsed
 /// @param repeat the value of [ClusterNames#REPEAT_ANNOTATION]; empty if it is not set
 /// @param problems its validation errors; empty if it is valid
+@RecordBuilder
 public record TaskView(
     String namespace,
     String name,
@@ -21,7 +23,8 @@ public record TaskView(
     StoreTaskSpec spec,
     String repeat,
     List<String> problems,
-    StoreTaskStatus status) {
+    StoreTaskStatus status)
+    implements TaskViewBuilder.With {
   public TaskView {
     problems = List.copyOf(problems);
   }

@@ -1,5 +1,6 @@
 package io.coxswain.operator.view;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 /// @param place its volume's node affinity; empty if there is none or it is unknown
 /// @param deletedWithCluster whether it is garbage-collected with a StoreCluster
 /// @param deletedAt when its deletion was requested; empty unless it is Terminating
+@RecordBuilder
 public record VolumeView(
     String name,
     String uid,
@@ -42,7 +44,8 @@ public record VolumeView(
     VolumeExpansion expansion,
     Optional<VolumePlace> place,
     boolean deletedWithCluster,
-    Optional<Instant> deletedAt) {
+    Optional<Instant> deletedAt)
+    implements VolumeViewBuilder.With {
   public VolumeView {
     previousOwnerUids = List.copyOf(previousOwnerUids);
     succeededTasks = List.copyOf(succeededTasks);

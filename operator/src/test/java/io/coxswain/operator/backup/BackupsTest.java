@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,11 +178,7 @@ class BackupsTest {
 
   private String backupReady() {
     world.pass();
-    return Objects.requireNonNull(world.cluster.status.conditions()).stream()
-        .filter(found -> found.type().equals("BackupReady"))
-        .findFirst()
-        .orElseThrow()
-        .message();
+    return ModelViews.condition(world.cluster.status, "BackupReady").message();
   }
 
   @Test
@@ -204,10 +199,7 @@ class BackupsTest {
   void anAgentThatIsRefusedKeepsNoMemberFromJoining() {
     world.cluster.refusedKinds.add("Deployment");
     world.cluster.replicas = 5;
-    for (int i = 0; i < 60; i++) {
-      world.breathe();
-      world.pass();
-    }
+    world.run(60);
     assertThat(world.cluster.status.ready()).isEqualTo("5/5");
   }
 

@@ -90,8 +90,7 @@ class FailedEntryTest {
 
   private void live() {
     for (int pass = 0; pass < 40; pass++) {
-      world.breathe();
-      world.pass();
+      world.run(1);
       cluster.advance(5000);
     }
     assertThat(world.acts.crimes()).isEmpty();

@@ -62,10 +62,7 @@ class RestoresIT {
   }
 
   private static Decision live(ModelWorld world, ModelWire wire, int passes) {
-    for (int i = 0; i < passes; i++) {
-      world.breathe();
-      world.pass(wire);
-    }
+    world.run(passes, wire);
     assertThat(world.acts.crimes()).isEmpty();
     return world.decide();
   }

@@ -70,10 +70,7 @@ class StagingTest {
   }
 
   private Decision live(int passes) {
-    for (int i = 0; i < passes; i++) {
-      world.breathe();
-      world.pass();
-    }
+    world.run(passes);
     assertThat(world.acts.crimes()).isEmpty();
     return world.decide();
   }

@@ -23,6 +23,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelHelpers;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWire;
 import io.coxswain.operator.model.ModelWorld;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -68,19 +69,12 @@ class StandbysTest {
   }
 
   private void live(int passes) {
-    for (int i = 0; i < passes; i++) {
-      world.breathe();
-      world.pass(wire);
-    }
+    world.run(passes, wire);
     assertThat(world.acts.crimes()).isEmpty();
   }
 
   private String condition(String type) {
-    return requireNonNull(cluster.status.conditions()).stream()
-        .filter(one -> one.type().equals(type))
-        .map(one -> "%s %s: %s".formatted(one.status(), one.reason(), one.message()))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.conditionText(cluster.status, type);
   }
 
   private void promote(String name, boolean force) {

@@ -200,13 +200,9 @@ class ProvidedCertificatesIT {
   private Condition condition(String type) {
     for (int round = 0; round < 30; round++) {
       cluster.members.forEach(member -> member.up = true);
-      world.breathe();
-      world.pass();
+      world.run(1);
     }
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(found -> found.type().equals(type))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.condition(cluster.status, type);
   }
 
   private SecretView secret(String name) {

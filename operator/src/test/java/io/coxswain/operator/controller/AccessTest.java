@@ -22,9 +22,9 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
-import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.StatefulSets;
@@ -271,12 +271,12 @@ class AccessTest {
   private static ClusterView observe(KubernetesClient client, NodeWatch nodes) {
     try (GrpcStoreAdmin store =
         new GrpcStoreAdmin(MemberDeadlines.uniform(Duration.ofSeconds(1)))) {
-      Observer observer =
-          new Observer(
+      KubernetesObserver observer =
+          new KubernetesObserver(
               client,
               nodes,
               new MemberPoll(store, Runnable::run),
-              new Observer.Words("hash", _ -> new GenesisView(List.of(), false, false)),
+              new KubernetesObserver.Words("hash", _ -> new GenesisView(List.of(), false, false)),
               Clock.systemUTC(),
               () -> 0,
               Platform.UPSTREAM);

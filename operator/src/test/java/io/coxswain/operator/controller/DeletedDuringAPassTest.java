@@ -3,14 +3,10 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.operator.apiserver.RecordingApiServer;
-import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.metrics.OperatorMetrics;
-import io.coxswain.operator.model.ModelWorld;
-import io.coxswain.operator.plan.Planner;
 import io.coxswain.operator.view.ClusterNames;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.io.IOException;
-import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
 class DeletedDuringAPassTest {
@@ -30,17 +26,6 @@ class DeletedDuringAPassTest {
   }
 
   private static StoreClusterReconciler reconciler(ObservedApiServer api, OperatorMetrics metrics) {
-    KubernetesWriter writer = new KubernetesWriter(api.client);
-    ReconcilePass pass =
-        new ReconcilePass(
-            new ReconcilePass.Tools(
-                ModelWorld.SETTINGS,
-                api.observer,
-                new Planner(ModelWorld.SETTINGS),
-                writer,
-                new StepRunner(writer, api.store),
-                new EventWriter(api.client, Clock.systemUTC()),
-                metrics));
     LeaderWatcher.Listener nobody =
         new LeaderWatcher.Listener() {
           @Override
@@ -50,7 +35,7 @@ class DeletedDuringAPassTest {
           public void onExpired(ClusterNames names) {}
         };
     return new StoreClusterReconciler(
-        pass,
+        api.newPass(metrics),
         new LeaderWatcher(api.store::watchLeader, nobody, () -> 0),
         new SimpleInboundEventSource<>("test"),
         metrics);

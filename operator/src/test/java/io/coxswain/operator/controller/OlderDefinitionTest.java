@@ -61,8 +61,7 @@ class OlderDefinitionTest {
     for (int hour = 0; hour < 48; hour++) {
       StoreClusterStatus stored = definition.asStored(cluster.names, cluster.status);
       cluster.status = stored;
-      world.breathe();
-      world.pass();
+      world.run(1);
       changes.add(StatusChange.between(stored, definition.asStored(cluster.names, cluster.status)));
       cluster.advance(Duration.ofHours(1).toMillis());
     }

@@ -6,15 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.StoreCluster;
-import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.metrics.OperatorMetrics;
-import io.coxswain.operator.model.ModelWorld;
-import io.coxswain.operator.plan.Planner;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -91,19 +87,8 @@ class PrunedFieldsIT {
 
   /// One reconcile of a newly started operator. Returns the condition `SpecAccepted`.
   private String reconcile() {
-    KubernetesWriter writer = new KubernetesWriter(api.client);
     api.observer.invalidateCache(ObservedApiServer.CONFIG);
-    var _ =
-        new ReconcilePass(
-                new ReconcilePass.Tools(
-                    ModelWorld.SETTINGS,
-                    api.observer,
-                    new Planner(ModelWorld.SETTINGS),
-                    writer,
-                    new StepRunner(writer, api.store),
-                    new EventWriter(api.client, Clock.systemUTC()),
-                    metrics))
-            .run(ObservedApiServer.CONFIG);
+    var _ = api.newPass(metrics).run(ObservedApiServer.CONFIG);
     api.server.sent(SERVICE_WRITE).stream()
         .filter(service -> service.contains("\"name\":\"config-peers\""))
         .reduce((_, last) -> last)

@@ -19,9 +19,9 @@ import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
-import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.resource.StatefulSets;
@@ -378,8 +378,8 @@ class ServerSideApplyTest {
 
   /// The world as the operator sees it, but with changes allowed and the birth latched.
   private static ClusterView view(ClusterMemory memory) {
-    Observer observer =
-        new Observer(
+    KubernetesObserver observer =
+        new KubernetesObserver(
             client,
             new NodeWatch(client, () -> 0),
             new MemberPoll(store, Runnable::run),

@@ -1,8 +1,6 @@
 package io.coxswain.operator.model;
 
-import com.google.common.collect.Maps;
 import io.coxswain.operator.view.ObjectView;
-import io.coxswain.operator.view.SecretView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +29,7 @@ public record FailedRead(ObjectView.Key key) {
         .toList();
   }
 
-  Map<ObjectView.Key, String> unreadable() {
+  public Map<ObjectView.Key, String> unreadable() {
     return key.name().isEmpty() ? Map.of() : Map.of(key, "too many requests");
-  }
-
-  Map<String, SecretView> readable(Map<String, SecretView> secrets) {
-    return Maps.filterKeys(secrets, name -> !key.equals(new ObjectView.Key("Secret", name)));
   }
 }

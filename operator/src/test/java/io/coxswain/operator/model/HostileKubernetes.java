@@ -1,5 +1,6 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelWire.Break;
@@ -8,6 +9,7 @@ import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.VolumeView;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -83,6 +85,16 @@ public final class HostileKubernetes implements LongConsumer {
       require(world.settle(), "the operator does not come to rest at the final feature level");
       requireNoCrime();
       requireWhatTheSpecWants();
+      requireAccurateStatus();
+    }
+
+    private void requireAccurateStatus() {
+      var leader = Optional.ofNullable(cluster.status.leader()).map(LeaderStatus::memberId);
+      require(
+          leader.equals(cluster.leader.map(String::valueOf)), "the status names another leader");
+      require(
+          Objects.equals(cluster.status.votingMembers(), cluster.replicas),
+          "the status miscounts the voters");
     }
 
     private void requireForeignVolumesLeftAlone(Decision decision) {

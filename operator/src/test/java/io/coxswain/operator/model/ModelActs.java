@@ -2,39 +2,47 @@ package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.operator.assess.Encryption;
-import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.rollout.MaintenanceWindow;
-import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.decision.Step;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.observe.ModelObserver;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.SpaceSettings;
+import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
+import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.PodView;
-import io.coxswain.operator.view.TemplateMark;
+import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeView;
-import io.coxswain.tempo.Timing;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// Carries steps out on a [ModelCluster], refusing what the real API server and the real leader
-/// refuse, and noting what no step may ever do.
-public final class ModelActs {
+/// The [Workload] whose state tests set directly. It rejects the writes that the real API server and
+/// the real leader reject, and records those that violate an invariant.
+public final class ModelActs implements Workload {
   /// As the spec asks for where it says nothing.
   private static final long STABLE_MILLIS = 10_000;
 
   private final ModelCluster cluster;
-  private final Set<String> crimes = new LinkedHashSet<>();
-  private final ModelVolumeActs volumes;
-  private boolean fresh = true;
+  final Set<String> crimes = new LinkedHashSet<>();
+  final ModelVolumeActs volumes;
+
+  /// False while a deposed operator writes from an old view. A fresh step must never request what
+  /// the leader has to reject.
+  boolean fresh = true;
 
   public ModelActs(ModelCluster cluster) {
     this.cluster = cluster;
@@ -59,118 +67,118 @@ public final class ModelActs {
                 !kept.contains(volume), "left %s, whose member it removed, to a person", volume));
   }
 
-  /// @param fresh the step rests on the world as it is now; else on an older one, as a second
-  ///     operator's would. A fresh step must never ask for what the leader has to refuse.
-  public Outcome run(Step step, boolean fresh) {
-    this.fresh = fresh;
+  @Override
+  public SortedMap<String, PodView> pods() {
+    return ModelViews.pods(cluster);
+  }
+
+  @Override
+  public Map<String, NodeView> nodes() {
+    return cluster.nodes.all();
+  }
+
+  @Override
+  public StoreAdmin admin() {
+    return new ModelAdmin(cluster);
+  }
+
+  void demandNotPaused(Step step) {
     demand(!cluster.paused || !fresh, "did %s while changes were paused", step.key());
-    if (cluster.refuses.test(step)) {
-      return new Outcome.NotDone("refused as ever");
+  }
+
+  @Override
+  public void check(Step step, ClusterView view) {
+    if (ModelHelpers.STEPS.contains(step.getClass())) {
+      cluster.helpers.steps.add(step.getClass());
     }
-    return switch (step) {
-      case Step.LatchBirth(var genesis, var version) -> new Outcome.Latched(genesis, version);
+    switch (step) {
       case Step.BeginOperation(OperationStatus operation) -> announce(operation);
-      case Step.BeginRecovery _ -> {
-        demand(!cluster.hasQuorum() || !fresh, "gave up a quorum that there is");
-        yield new Outcome.Done();
-      }
-      case Step.BeginTask(TaskAnswer answer) -> begin(answer);
-      case Step.RecordTasks record -> cluster.tasks.record(record);
-      case Step.CreateStatefulSet(int replicas) -> create(replicas);
-      case Step.DeleteStatefulSet _ -> {
-        boolean works =
-            cluster.members.stream().allMatch(member -> member.started)
-                && cluster.hasQuorum()
-                && cluster.leaderConfirmed;
-        demand(!works || !fresh, "took all pods of a cluster that works");
-        cluster.setReplicas = Optional.empty();
-        yield new Outcome.Done();
-      }
-      case Step.OrphanPods _ -> orphan();
-      case Step.ResizeStatefulSet(var present, int replicas) ->
-          resize(present.resourceVersion(), replicas);
-      case Step.SetVersion(var version) -> cluster.levels.setVersion(version, fresh, crimes::add);
-      case Step.RaiseFeatureLevel(int level) -> cluster.levels.raise(level, fresh, crimes::add);
-      case Step.UpdateTemplate(var present) -> {
-        if (!present.resourceVersion().equals("" + cluster.setVersion)) {
-          yield new Outcome.NotDone("the StatefulSet has changed");
+      case Step.BeginRecovery _ -> demand(!cluster.hasQuorum(), "gave up a quorum that there is");
+      case Step.BeginTask(var answer) ->
+          demand(
+              !cluster.tasks.repeatsDestruction(answer.task()),
+              "ran %s again",
+              answer.task().name());
+      case Step.SetVersion(var version) -> cluster.levels.checkVersion(version, crimes::add);
+      case Step.ChangeUsers _, Step.ChangeLimits _ ->
+          demand(cluster.helpers.role == StandbyStatus.Role.PRIMARY, "wrote to a standby");
+      case Step.SetRestore(var restore) -> {
+        demand(
+            !restore.message().contains("cancelled")
+                || cluster.tasks.open().stream()
+                    .noneMatch(task -> task.uid().equals(restore.taskUid())),
+            "cancelled a restore that is still requested");
+        if (restore.phase() == RestoreStatus.Phase.SUCCEEDED) {
+          volumes.leaveAllToAPerson();
         }
-        retemplate(present.template().restartedAt());
-        yield new Outcome.Done();
       }
-      case Step.EvictPod(PodView pod) -> evict(pod);
-      case Step.UpdateSites _ -> throw new AssertionError("a cluster without sites has no record");
-      case Step.DeletePod(PodView pod) -> {
-        boolean givenUp = cluster.status.openRecovery().isPresent() && !cluster.hasQuorum();
-        boolean works =
-            cluster.runs(pod.name()) && cluster.member(pod.name()).isPresent() && !givenUp;
-        demand(!works || !fresh, "deleted %s, which ran", pod.name());
-        yield takeAway(pod);
-      }
-      case Step.AddLearner(String pod, long index) -> add(pod, index);
-      case Step.Promote(String pod, var id, long index) -> promote(pod, id, index);
-      case Step.RemoveMember(String pod, var id, long index) -> remove(pod, id, index);
-      case Step.ChangePeerUrl(String _, var id, String url, long index) -> {
+      default -> {}
+    }
+  }
+
+  @Override
+  public Outcome delete(PodView pod) {
+    boolean givenUp = cluster.status.openRecovery().isPresent() && !cluster.hasQuorum();
+    boolean works = cluster.runs(pod.name()) && cluster.member(pod.name()).isPresent() && !givenUp;
+    demand(!works || !fresh, "deleted %s, which ran", pod.name());
+    return takeAway(pod);
+  }
+
+  @Override
+  public Outcome delete(VolumeView volume) {
+    return volumes.delete(volume);
+  }
+
+  Outcome deleteStatefulSet() {
+    boolean works =
+        cluster.members.stream().allMatch(member -> member.started)
+            && cluster.hasQuorum()
+            && cluster.leaderConfirmed;
+    demand(!works || !fresh, "took all pods of a cluster that works");
+    cluster.setReplicas = Optional.empty();
+    return new Outcome.Done();
+  }
+
+  Outcome changeMembers(long index, MembershipChange change) {
+    return switch (change) {
+      case MembershipChange.AddLearner(String url) -> add(url, index);
+      case MembershipChange.Promote(MemberId id) -> promote(podOf(id), id, index);
+      case MembershipChange.Remove(MemberId id) -> remove(podOf(id), id, index);
+      case MembershipChange.ChangePeerUrl(MemberId id, String url) -> {
         Optional<ModelMember> member = cluster.member(id);
         yield change(
             index, member.isPresent(), () -> member.orElseThrow().tls = Encryption.isTls(url));
       }
-      case Step.MoveLeader(String pod, var to) -> moveLeader(pod, to);
-      case Step.SetTiming set -> retime(set);
-      case Step.SetTimingPolicy(var policy) -> cluster.tuning.set(policy);
-      case Step.ChangeUsers(var task) -> cluster.users.carryOut(task, cluster);
-      case Step.ChangeLimits(var change) -> cluster.tenants.carryOut(change);
-      case Step.ConfigureSpace(String pod, var settings) -> configure(pod, settings);
-      case Step.DeleteVolume(VolumeView volume) -> volumes.delete(volume);
-      case Step.AdoptVolume(VolumeView volume) -> volumes.adopt(volume, fresh);
-      case Step.GrowVolume(VolumeView volume, String size) -> volumes.grow(volume, size);
-      case Step.SetRestore(var restore) -> {
-        demand(
-            !fresh
-                || !restore.message().contains("cancelled")
-                || cluster.tasks.open().stream()
-                    .noneMatch(task -> task.uid().equals(restore.taskUid())),
-            "cancelled a restore that is still requested");
-        if (fresh && restore.phase() == RestoreStatus.Phase.SUCCEEDED) {
-          volumes.leaveAllToAPerson();
-        }
-        yield cluster.helpers.run(step);
-      }
-      default -> cluster.helpers.run(step);
     };
   }
 
-  private Outcome begin(TaskAnswer answer) {
-    demand(!cluster.tasks.repeatsDestruction(answer.task()), "ran %s again", answer.task().name());
-    return cluster.tasks.tell(answer)
-        ? new Outcome.Done()
-        : new Outcome.NotDone("the task has changed");
+  private String podOf(MemberId id) {
+    return cluster.member(id).map(member -> member.pod).orElse("an unknown member");
   }
 
-  private Outcome orphan() {
+  Outcome orphan() {
     cluster.setReplicas = Optional.empty();
     cluster.orphaned = true;
     cluster.objects.remove(ModelCluster.SET);
     return new Outcome.Done();
   }
 
-  private Outcome create(int replicas) {
+  Outcome create(StatefulSet set) {
     if (cluster.setReplicas.isPresent() || cluster.status.version() == null) {
       return new Outcome.NotDone("it exists, or its StoreCluster doesn't any more");
     }
-    cluster.setReplicas = Optional.of(replicas);
-    cluster.setMadeFrom = Optional.of(MadeFrom.fingerprint(cluster.spec()));
-    cluster.setVolumesFrom = Optional.of(MadeFrom.storageFingerprint(cluster.spec()));
-    cluster.setStorage = cluster.spec().storage();
+    StatefulSetView parsed = ModelObserver.parse(set);
+    cluster.setReplicas = Optional.of(parsed.replicas());
+    cluster.setMadeFrom = parsed.madeFrom();
+    cluster.disks.setClaimTemplate(set.getSpec().getVolumeClaimTemplates().getFirst());
     cluster.orphaned = false;
-    retemplate("");
-    cluster.setVersion++;
+    retemplate(set);
     return new Outcome.Done();
   }
 
-  private Outcome moveLeader(String pod, MemberId to) {
+  Outcome moveLeader(MemberId to) {
     boolean heir = cluster.member(to).filter(m -> m.up && !m.learner).isPresent();
-    demand(heir || !fresh, "moved the lead to %s, which can't lead", pod);
+    demand(heir || !fresh, "moved the lead to %s, which can't lead", podOf(to));
     if (!cluster.hasQuorum() || !heir) {
       return new Outcome.NotDone("no quorum");
     }
@@ -179,19 +187,30 @@ public final class ModelActs {
     return new Outcome.Done();
   }
 
-  private void retemplate(String restartedAt) {
-    ClusterView view = ModelViews.of(cluster);
-    cluster.setTemplate =
-        new TemplateMark(PodRevision.of(view), restartedAt, Encryption.wanted(view));
-    cluster.setImage = Objects.requireNonNull(view.status().version()).image();
+  Outcome updateTemplate(StatefulSetView present, PodTemplateSpec template) {
+    if (!present.resourceVersion().equals("" + cluster.setVersion)) {
+      return new Outcome.NotDone("the StatefulSet has changed");
+    }
+    StatefulSet set = Objects.requireNonNull(cluster.statefulSet);
+    set.getSpec().setTemplate(template);
+    retemplate(set);
+    return new Outcome.Done();
+  }
+
+  private void retemplate(StatefulSet set) {
+    StatefulSetView parsed = ModelObserver.parse(set);
+    cluster.statefulSet = set;
+    cluster.setTemplate = parsed.template();
+    cluster.setImage = parsed.image();
     cluster.setEdited = false;
     cluster.setHearsOfRecoveries = true;
-    cluster.nodes.podsFrom(cluster.pod);
+    cluster.nodes.podsFrom(cluster.requests.view().spec().pod());
     cluster.setVersion++;
   }
 
   /// The disruption budget has the last word; what it lets through may take neither the quorum nor a leader by surprise.
-  private Outcome evict(PodView pod) {
+  @Override
+  public Outcome evict(PodView pod) {
     long ready = cluster.podReady.values().stream().filter(isReady -> isReady).count();
     if (cluster.minAvailable > 0 && pod.ready() && ready <= cluster.minAvailable) {
       return new Outcome.NotDone("it would violate the pod's disruption budget");
@@ -256,7 +275,7 @@ public final class ModelActs {
   }
 
   /// A volume may go only with a member that is still there when the intent is written.
-  private Outcome announce(OperationStatus operation) {
+  private void announce(OperationStatus operation) {
     boolean asked =
         cluster.tasks.open().stream()
             .map(task -> task.spec().replaceMember())
@@ -265,8 +284,7 @@ public final class ModelActs {
         operation.type() != OperationStatus.Type.REPLACE_MEMBER
             || cluster.lost.isDamaged(operation.member())
             || cluster.nodes.lackFor(operation.member())
-            || asked
-            || !fresh,
+            || asked,
         "meant to replace %s, whose data is sound",
         operation.member());
     OperationStatus.Leaving leaving = operation.leaving();
@@ -276,13 +294,12 @@ public final class ModelActs {
               .member(operation.member())
               .filter(member -> member.id.toString().equals(leaving.memberId()))
               .isPresent();
-      demand(listed || !fresh, "meant to delete the volume of %s unasked", operation.member());
+      demand(listed, "meant to delete the volume of %s unasked", operation.member());
       volumes.announced.add(leaving.volumeUid());
     }
-    return new Outcome.Done();
   }
 
-  private Outcome resize(String resourceVersion, int replicas) {
+  Outcome resize(String resourceVersion, int replicas) {
     if (!resourceVersion.equals("" + cluster.setVersion)) {
       return new Outcome.NotDone("the StatefulSet has changed");
     }
@@ -353,9 +370,9 @@ public final class ModelActs {
           continue;
         }
         demand(
-            cluster.transport(called.pod).filter(port -> !takes(port, called.tls)).isEmpty()
+            transport(called.pod).filter(port -> !takes(port, called.tls)).isEmpty()
                 && (!called.tls
-                    || cluster.transport(caller.pod).filter(port -> !port.acceptsTls()).isEmpty()),
+                    || transport(caller.pod).filter(port -> !port.acceptsTls()).isEmpty()),
             "%s can't call %s %s TLS",
             caller.pod,
             called.pod,
@@ -368,7 +385,8 @@ public final class ModelActs {
     return tls ? port.acceptsTls() : port.acceptsPlaintext();
   }
 
-  private Outcome add(String pod, long index) {
+  private Outcome add(String url, long index) {
+    String pod = cluster.names.podOfPeerUrl(url).orElseThrow();
     if (fresh) {
       volumes.demandCurrentSize(pod);
     }
@@ -377,8 +395,7 @@ public final class ModelActs {
     boolean room =
         cluster.members.stream().noneMatch(member -> member.learner)
             && cluster.member(pod).isEmpty();
-    boolean tls = Encryption.isTls(Encryption.peerUrl(ModelViews.of(cluster), pod));
-    return change(index, room, () -> cluster.add(pod, true).tls = tls);
+    return change(index, room, () -> cluster.add(pod, true).tls = Encryption.isTls(url));
   }
 
   private Outcome promote(String pod, MemberId id, long index) {
@@ -456,18 +473,7 @@ public final class ModelActs {
     return new Outcome.Done();
   }
 
-  private Outcome retime(Step.SetTiming set) {
-    if (set.expectedEpoch() != cluster.epoch || !cluster.hasQuorum()) {
-      return new Outcome.NotDone("epoch is " + cluster.epoch);
-    }
-    Timing timing = set.timing();
-    cluster.epoch++;
-    cluster.heartbeatMillis = timing.heartbeatMillis();
-    cluster.electionMillis = timing.electionMillis();
-    return new Outcome.Retimed(cluster.epoch, timing);
-  }
-
-  private Outcome configure(String pod, SpaceSettings settings) {
+  Outcome configure(String pod, SpaceSettings settings) {
     Optional<ModelMember> member = cluster.member(pod).filter(found -> found.up);
     member.filter(_ -> fresh).ifPresent(found -> volumes.demandRoomForTheData(found, settings));
     member.ifPresent(found -> found.space = settings);
@@ -479,5 +485,10 @@ public final class ModelActs {
     if (!lawful) {
       crimes.add(crime.formatted(about));
     }
+  }
+
+  /// What the ports of a pod take; empty: there is no such pod.
+  private Optional<Transport> transport(String pod) {
+    return Optional.ofNullable(cluster.pods.get(pod)).map(made -> made.template().transport());
   }
 }

@@ -16,24 +16,26 @@ import io.coxswain.crd.v1alpha1.StoreSpec;
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.controller.ModelOperator;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.CertificateSources;
-import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.Fingerprint;
 import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.TemplateMark;
-import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +52,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Kubernetes and a store, in memory. Tests change it by hand or let [ModelActs] carry out steps.
+/// Kubernetes and a store, in memory. Tests change it directly or run its operator.
 public final class ModelCluster {
   public static final String UID = "uid-of-the-cluster";
 
@@ -65,7 +67,20 @@ public final class ModelCluster {
   /// A storage class that does not exist: its claims are never bound.
   public static final String NO_SUCH_CLASS = "typo";
 
-  public final ClusterNames names = new ClusterNames("demo", "config");
+  public final ClusterNames names;
+  public final String uid;
+  public final ModelActs acts = new ModelActs(this);
+  public final ModelRequests requests = new ModelRequests(this);
+  public Workload workload = acts;
+  public PlanSettings settings = ModelWorld.SETTINGS;
+  public ModelOperator operator;
+
+  /// Replaces the spec that the other fields describe.
+  public @Nullable StoreClusterSpec declared;
+
+  /// As the operator last wrote it.
+  public @Nullable StatefulSet statefulSet;
+
   public final List<ModelMember> members = new ArrayList<>();
   public final SortedMap<String, VolumeView> volumes = new TreeMap<>();
   public final SortedMap<String, Boolean> podReady = new TreeMap<>();
@@ -177,7 +192,6 @@ public final class ModelCluster {
   public long usedBytes = 1 << 20;
   public Optional<Long> growthBytesPerHour = Optional.empty();
   public StoreClusterStatus status = StoreClusterStatus.UNWRITTEN;
-  public ClusterMemory memory = ClusterMemory.EMPTY;
   public MemberId clusterId = new MemberId(0xc0);
 
   /// The annotation by which the user accepts another cluster.
@@ -200,6 +214,11 @@ public final class ModelCluster {
   /// How many pods a drain must leave; 0: there is no disruption budget.
   public int minAvailable;
 
+  public Optional<PodDisruptionBudgetSpec> budget = Optional.empty();
+
+  /// Whether the disruption controller has seen the latest change of the budget.
+  public boolean budgetObserved;
+
   public Optional<MemberId> leader = Optional.empty();
   public boolean leaderConfirmed = true;
   public long term = 2;
@@ -217,9 +236,19 @@ public final class ModelCluster {
   public long upMillis = 1_000_000;
   private int nextId = 1;
 
+  public ModelCluster(String name, String uid) {
+    this.names = new ClusterNames("demo", name);
+    this.uid = uid;
+    this.operator = new ModelOperator(this);
+  }
+
+  public void restartOperator() {
+    operator = new ModelOperator(this);
+  }
+
   /// A cluster that has just been applied: nothing exists yet.
   public static ModelCluster applied(int replicas) {
-    ModelCluster cluster = new ModelCluster();
+    ModelCluster cluster = new ModelCluster("config", UID);
     cluster.replicas = replicas;
     return cluster;
   }
@@ -236,6 +265,9 @@ public final class ModelCluster {
   }
 
   public StoreClusterSpec spec() {
+    if (declared != null) {
+      return declared;
+    }
     return StoreClusterSpecBuilder.builder()
         .replicas(replicas)
         .version(version)
@@ -270,19 +302,6 @@ public final class ModelCluster {
                 .filter(volume -> !volume.bound())
                 .isEmpty())
         .isPresent();
-  }
-
-  /// What the ports of a pod take; empty: there is no such pod.
-  Optional<Transport> transport(String pod) {
-    return Optional.ofNullable(pods.get(pod)).map(made -> made.template().transport());
-  }
-
-  /// Whether a pod's container has begun to run since the last tick.
-  boolean hasJustStarted(String pod) {
-    return startMillis > 0
-        && Optional.ofNullable(pods.get(pod))
-            .filter(made -> upMillis - made.startsAtMillis() < TICK_MILLIS)
-            .isPresent();
   }
 
   /// The node of a pod is gone for good.
@@ -354,7 +373,7 @@ public final class ModelCluster {
             key.name(),
             "uid-of-" + key.name(),
             version,
-            Optional.of(UID),
+            Optional.of(uid),
             object.getMetadata().getOwnerReferences().isEmpty(),
             Optional.of(Fingerprint.of(object)),
             object instanceof Deployment deployment
@@ -373,21 +392,27 @@ public final class ModelCluster {
       genesis = Optional.of(ConfigMaps.genesisOf(map));
     } else if (object instanceof ConfigMap map) {
       membersConfig = map.getData();
-    } else if (object instanceof PodDisruptionBudget budget) {
-      minAvailable = budget.getSpec().getMinAvailable().getIntVal();
+    } else if (object instanceof PodDisruptionBudget next) {
+      budgetObserved &= budget.equals(Optional.of(next.getSpec()));
+      budget = Optional.of(next.getSpec());
+      minAvailable = next.getSpec().getMinAvailable().getIntVal();
     }
     return version;
   }
 
-  /// A delete with the object's UID as its precondition.
-  boolean delete(ObjectView surplus) {
-    if (surplus.kind().equals("PodDisruptionBudget")) {
+  public Optional<Integer> observedMinAvailable() {
+    return budget.filter(_ -> budgetObserved).map(_ -> minAvailable);
+  }
+
+  public boolean delete(ObjectView.Key key) {
+    if (key.kind().equals("PodDisruptionBudget")) {
       minAvailable = 0;
+      budget = Optional.empty();
     }
-    if (surplus.kind().equals("Secret")) {
-      secrets.remove(surplus.name());
+    if (key.kind().equals("Secret")) {
+      secrets.remove(key.name());
     }
-    return objects.remove(surplus.key()) != null;
+    return objects.remove(key) != null;
   }
 
   /// `etcdctl member remove`, or the like: the operator hears of it afterwards.
@@ -413,7 +438,7 @@ public final class ModelCluster {
     membersConfig = Map.of();
     minAvailable = 0;
     status = StoreClusterStatus.UNWRITTEN;
-    memory = ClusterMemory.EMPTY;
+    restartOperator();
     setVersion++;
   }
 
@@ -424,7 +449,7 @@ public final class ModelCluster {
         .toList()
         .forEach(key -> objects.put(key, orphan(key)));
     status = StoreClusterStatus.UNWRITTEN;
-    memory = ClusterMemory.EMPTY;
+    restartOperator();
     setVersion++;
   }
 
@@ -458,7 +483,7 @@ public final class ModelCluster {
     return member;
   }
 
-  Instant now() {
+  public Instant now() {
     return START.plusMillis(upMillis);
   }
 

@@ -14,10 +14,7 @@ import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
-import io.coxswain.operator.assess.ByteSize;
-import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.decision.Step;
-import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.AuxiliaryView;
@@ -26,6 +23,8 @@ import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
@@ -103,7 +102,7 @@ public final class ModelHelpers {
     this.cluster = cluster;
   }
 
-  AuxiliaryView view(boolean backupsListed) {
+  public AuxiliaryView view(boolean backupsListed) {
     List<AuxiliaryPodView> pods = new ArrayList<>(evicted);
     if (restoring != null) {
       pods.add(restoring.view());
@@ -171,32 +170,24 @@ public final class ModelHelpers {
         || (restoring != null && restoring.passedChecks);
   }
 
-  Outcome run(Step step) {
-    steps.add(step.getClass());
-    String first = cluster.names.pod(0);
-    switch (step) {
-      case Step.CreateFirstVolume _ -> {
-        cluster.setStorage = cluster.spec().storage();
-        cluster.setVolumesFrom = Optional.of(MadeFrom.storageFingerprint(cluster.spec()));
-        cluster.volumes.putIfAbsent(
-            cluster.names.volume(first),
-            cluster.disks.volume(first, ModelCluster.UID, ByteSize.parse(cluster.storage)));
+  /// Creates the restore pod or the first member's PVC.
+  Outcome create(HasMetadata object) {
+    if (object instanceof PersistentVolumeClaim claim) {
+      if (!cluster.volumes.containsKey(claim.getMetadata().getName())) {
+        cluster.disks.setClaimTemplate(claim);
+        cluster.disks.claim(cluster.names.pod(0));
+        return new Outcome.Done();
       }
-      case Step.StartRestore(var status, var source) -> {
-        if (restoring != null) {
-          return new Outcome.NotDone("the pod exists");
-        }
-        restoring =
-            new ModelRestorePod(
-                cluster, AuxiliaryObjects.restorePod(ModelViews.of(cluster), status, source));
-      }
-      case Step.DeleteRestorePod(PodView pod) -> {
-        if (restoring != null && restoring.view().pod().uid().equals(pod.uid())) {
-          restoring = null;
-        }
-      }
-      case Step.OrderSwitch(String _, String request) -> switches.add(request);
-      default -> assertThat(step).isInstanceOf(Step.SetRestore.class);
+    } else if (restoring == null) {
+      restoring = new ModelRestorePod(cluster, (Pod) object);
+      return new Outcome.Done();
+    }
+    return new Outcome.NotDone("it exists");
+  }
+
+  Outcome delete(PodView pod) {
+    if (restoring != null && restoring.view().pod().uid().equals(pod.uid())) {
+      restoring = null;
     }
     return new Outcome.Done();
   }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The feature levels of a [ModelCluster], and the invariants of raising them. A member runs the version in its image's tag; 0.3
-/// supports level 2, and later versions level 3.
+/// supports level 2, 0.7 level 4, and other later versions level 3.
 public final class ModelLevels {
   static final String TOO_NEW = "exit code 1: the data directory has format 3. [FORMAT_TOO_NEW]";
 
@@ -68,7 +68,7 @@ public final class ModelLevels {
     if (version.startsWith("0.3.")) {
       return 2;
     }
-    return version.matches("0\\.[012]\\..*") ? 1 : 3;
+    return version.matches("0\\.[012]\\..*") ? 1 : version.startsWith("0.7.") ? 4 : 3;
   }
 
   MemberReport.FeatureLevel report(String pod) {
@@ -149,12 +149,11 @@ public final class ModelLevels {
         : Optional.empty();
   }
 
-  Outcome setVersion(VersionStatus version, boolean fresh, Consumer<String> crimes) {
+  void checkVersion(VersionStatus version, Consumer<String> crimes) {
     boolean visible = known || ModelViews.of(cluster).confirmedLeader().isPresent();
     boolean runs = !cluster.brokenImages.contains(version.image());
-    if (fresh && visible && runs && supportedBy(versionIn(version.image())) < level) {
+    if (visible && runs && supportedBy(versionIn(version.image())) < level) {
       crimes.accept("began a downgrade after the feature level was raised");
     }
-    return new Outcome.VersionSet(version);
   }
 }

@@ -11,7 +11,6 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.schema.ReadBack;
 import io.coxswain.operator.view.VolumeView;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -141,8 +140,7 @@ public final class ModelLife {
             cluster.members.stream().map(ModelLife::text).toList(),
             cluster.podReady,
             cluster.volumes.keySet(),
-            Arrays.toString(
-                cluster.volumes.values().stream().mapToLong(VolumeView::requestedBytes).toArray()),
+            cluster.volumes.values().stream().map(VolumeView::requestedBytes).toList(),
             cluster.heartbeatMillis,
             cluster.electionMillis,
             cluster.minAvailable,

@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import io.coxswain.operator.view.VolumeExpansion;
 import io.coxswain.operator.view.VolumeView;
+import io.coxswain.operator.view.VolumeViewBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class ModelResizer {
         .forEach(volume -> cluster.disks.change(volume, changed -> work(volume, changed)));
   }
 
-  private void work(VolumeView volume, ChangedVolume changed) {
+  private void work(VolumeView volume, VolumeViewBuilder changed) {
     VolumeExpansion before = volume.expansion();
     Optional<String> pod = Optional.ofNullable(cluster.pods.get(volume.pod())).map(ModelPod::uid);
     boolean done =
@@ -56,11 +57,11 @@ public final class ModelResizer {
           case NEVER, REJECTS -> false;
         };
     if (done) {
-      changed.capacityBytes = volume.requestedBytes();
+      changed.capacityBytes(volume.requestedBytes());
       mountedBy.remove(volume.uid());
     }
     boolean rejected = mode == Mode.REJECTS;
-    changed.expansion =
+    changed.expansion(
         new VolumeExpansion(
             before.requestedAt(),
             before.podUid(),
@@ -68,6 +69,6 @@ public final class ModelResizer {
                 ? before.fileSystemPendingSince().or(() -> Optional.of(cluster.now()))
                 : Optional.empty(),
             rejected,
-            rejected ? Optional.of("the disk type does not support this size") : Optional.empty());
+            rejected ? Optional.of("the disk type does not support this size") : Optional.empty()));
   }
 }

@@ -2,12 +2,15 @@ package io.coxswain.operator.model;
 
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
+import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
+import io.coxswain.crd.v1alpha1.StandbySpec;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.view.TaskView;
@@ -15,7 +18,7 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// Random restores, imports, recreated StoreTasks and failed reads in one history.
+/// Random restores, imports, promotions of a standby, recreated StoreTasks and failed reads in one history.
 final class ModelRestoreFaults {
   private static final BackupStorageSpec STORAGE =
       BackupStorageSpecBuilder.builder().claimName("backups").build();
@@ -40,13 +43,19 @@ final class ModelRestoreFaults {
           ImportSpecBuilder.builder().endpoints(List.of("http://etcd:2379")).build();
       cluster.helpers.importer =
           ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING).build();
+    } else if (!active && random.nextInt(6) == 0) {
+      cluster.helpers.standby =
+          new StandbySpec(
+              StandbySpec.InitialRole.PRIMARY, List.of("https://east:2379"), "root", STORAGE);
+      cluster.helpers.role = StandbyStatus.Role.STANDBY;
+      cluster.helpers.replicator = ReplicatorReport.newBuilder().setCaughtUp(true).build();
     }
   }
 
   /// What happens in one second, in words; empty if nothing does.
   String next() {
     if (!active) {
-      return "";
+      return cluster.helpers.standby != null && random.nextInt(200) == 0 ? promote() : "";
     }
     switchOverIfOrdered();
     if (cluster.helpers.backup != null && random.nextInt(5) == 0) {
@@ -87,6 +96,8 @@ final class ModelRestoreFaults {
 
   /// Completes an import, so that the cluster can come to rest.
   void end() {
+    var _ = promote();
+    cluster.helpers.standby = null;
     world.failsNext = FailedRead.NONE;
     cluster.helpers.backup = null;
     if (cluster.helpers.importer != null) {
@@ -140,5 +151,10 @@ final class ModelRestoreFaults {
                     .setLastSwitch(
                         Switch.newBuilder().setRequest(request).setStep(Switch.Step.SUCCEEDED))
                     .build());
+  }
+
+  private String promote() {
+    cluster.helpers.role = StandbyStatus.Role.PRIMARY;
+    return "the standby is promoted";
   }
 }

@@ -1,12 +1,17 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.crd.v1alpha1.StorageSpec;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.resource.VolumeMark;
 import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.VolumeExpansion;
 import io.coxswain.operator.view.VolumeView;
+import io.coxswain.operator.view.VolumeViewBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -74,16 +79,16 @@ public final class ModelStorage {
     change(
         of(pod).orElseThrow(),
         volume -> {
-          volume.madeFrom = Optional.empty();
-          volume.requestedBytes = ByteSize.parse(requested);
-          volume.capacityBytes = ByteSize.parse(capacity);
+          volume.madeFrom(Optional.empty());
+          volume.requestedBytes(ByteSize.parse(requested));
+          volume.capacityBytes(ByteSize.parse(capacity));
         });
   }
 
   /// `kubectl delete pvc --wait=false`.
   public void deleteByHand(String pod) {
     lastDeletedMillis = cluster.upMillis;
-    change(of(pod).orElseThrow(), volume -> volume.deletedAt = Optional.of(cluster.now()));
+    change(of(pod).orElseThrow(), volume -> volume.deletedAt(Optional.of(cluster.now())));
   }
 
   /// Whether a member's data is on a PVC that exists only as long as its pod.
@@ -102,7 +107,7 @@ public final class ModelStorage {
 
   /// A backup tool has recreated every PVC with its metadata, and is still filling the volumes.
   public void unbind() {
-    changeAll(volume -> volume.capacityBytes = 0);
+    changeAll(volume -> volume.capacityBytes(0));
   }
 
   /// Removes the operator's labels from a pod's PVC.
@@ -110,15 +115,15 @@ public final class ModelStorage {
     change(
         of(pod).orElseThrow(),
         volume -> {
-          volume.ownerUid = Optional.empty();
-          volume.foreign = true;
+          volume.ownerUid(Optional.empty());
+          volume.foreign(true);
         });
   }
 
   /// Binds every PVC.
   public void provision() {
     provisionsLate = false;
-    changeAll(volume -> volume.capacityBytes = volume.requestedBytes);
+    changeAll(volume -> volume.capacityBytes(volume.requestedBytes()));
   }
 
   /// Puts the data of another cluster on a pod's volume.
@@ -133,8 +138,8 @@ public final class ModelStorage {
     change(
         of(pod).orElseThrow(),
         volume -> {
-          volume.memberId = Optional.empty();
-          volume.clusterId = Optional.empty();
+          volume.memberId(Optional.empty());
+          volume.clusterId(Optional.empty());
         });
   }
 
@@ -143,16 +148,16 @@ public final class ModelStorage {
     return change(
         mark.volume(),
         volume -> {
-          volume.memberId = Optional.of(mark.memberId().toString());
-          volume.clusterId = Optional.of(mark.clusterId().toString());
-          volume.transport = mark.transport();
-          volume.goesWithTheCluster = mark.deletedWithCluster();
+          volume.memberId(Optional.of(mark.memberId().toString()));
+          volume.clusterId(Optional.of(mark.clusterId().toString()));
+          volume.transport(mark.transport());
+          volume.deletedWithCluster(mark.deletedWithCluster());
         });
   }
 
   /// Leaves all PVCs to a StoreCluster that was deleted.
   void disown() {
-    changeAll(volume -> volume.ownerUid = volume.ownerUid.map(_ -> EARLIER_UID));
+    changeAll(volume -> volume.ownerUid(volume.ownerUid().map(_ -> EARLIER_UID)));
   }
 
   /// Removes the Terminating PVCs that no pod uses.
@@ -171,10 +176,10 @@ public final class ModelStorage {
   }
 
   /// The StatefulSet controller creates a pod's PVC if it is missing.
-  void claim(String pod) {
+  public void claim(String pod) {
     cluster.volumes.computeIfAbsent(
         cluster.names.volume(pod),
-        _ -> volume(pod, ModelCluster.UID, ByteSize.parse(cluster.setStorage.size())));
+        _ -> volume(pod, cluster.uid, ByteSize.parse(cluster.setStorage.size())));
   }
 
   /// Whether a member has written to a pod's PVC.
@@ -191,19 +196,25 @@ public final class ModelStorage {
   }
 
   /// The PVC as it is now, if it has the UID of the one that was seen.
-  Optional<VolumeView> present(VolumeView seen) {
+  public Optional<VolumeView> present(VolumeView seen) {
     return of(seen.pod()).filter(present -> present.uid().equals(seen.uid()));
   }
 
   /// A patch with the PVC's UID as its precondition. Returns whether it was applied.
-  boolean change(VolumeView seen, Consumer<ChangedVolume> change) {
+  boolean change(VolumeView seen, Consumer<VolumeViewBuilder> change) {
     Optional<VolumeView> present = present(seen);
-    present.ifPresent(
-        volume -> cluster.volumes.put(volume.name(), ChangedVolume.of(volume, change)));
+    present.ifPresent(volume -> cluster.volumes.put(volume.name(), volume.with(change)));
     return present.isPresent();
   }
 
-  private void changeAll(Consumer<ChangedVolume> change) {
-    cluster.volumes.replaceAll((_, volume) -> ChangedVolume.of(volume, change));
+  private void changeAll(Consumer<VolumeViewBuilder> change) {
+    cluster.volumes.replaceAll((_, volume) -> volume.with(change));
+  }
+
+  void setClaimTemplate(PersistentVolumeClaim claim) {
+    String size = String.valueOf(claim.getSpec().getResources().getRequests().get("storage"));
+    cluster.setStorage = new StorageSpec(size, claim.getSpec().getStorageClassName(), null, null);
+    Map<String, String> annotations = claim.getMetadata().getAnnotations();
+    cluster.setVolumesFrom = Optional.ofNullable(annotations.get(ClusterNames.VOLUMES_ANNOTATION));
   }
 }

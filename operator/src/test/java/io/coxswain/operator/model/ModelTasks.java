@@ -4,9 +4,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.decision.Step;
-import io.coxswain.operator.decision.TaskAnswer;
 import io.coxswain.operator.status.Outcome;
-import io.coxswain.operator.status.TaskStatuses;
 import io.coxswain.operator.view.TaskView;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,21 +68,9 @@ public final class ModelTasks {
   }
 
   /// Writes the status of a task; answers whether it was still the one that was read.
-  boolean tell(TaskAnswer answer) {
-    TaskView task = answer.task();
-    TaskView told =
-        new TaskView(
-            task.namespace(),
-            task.name(),
-            task.uid(),
-            task.generation(),
-            "rv-" + versions++,
-            task.createdAt(),
-            task.spec(),
-            task.repeat(),
-            task.problems(),
-            TaskStatuses.of(answer, cluster.now()));
-    return Collections.replaceAll(all, task, told);
+  boolean write(TaskView task, StoreTaskStatus status) {
+    TaskView written = task.withResourceVersion("rv-" + versions++).withStatus(status);
+    return Collections.replaceAll(all, task, written);
   }
 
   /// Whether a task would discard data for a second time.
@@ -95,7 +81,7 @@ public final class ModelTasks {
   }
 
   Outcome record(Step.RecordTasks step) {
-    return cluster.disks.change(step.volume(), volume -> volume.succeededTasks = step.lines())
+    return cluster.disks.change(step.volume(), volume -> volume.succeededTasks(step.lines()))
         ? new Outcome.Done()
         : new Outcome.NotDone("it is another volume");
   }

@@ -39,7 +39,7 @@ public final class ModelTuning {
     return new Outcome.Done();
   }
 
-  Tuning of(List<ModelMember> members) {
+  public Tuning of(List<ModelMember> members) {
     List<MemberId> unfit =
         members.stream().filter(member -> member.unfit).map(member -> member.id).toList();
     return new Tuning(

@@ -68,8 +68,7 @@ final class ModelUpgrades {
   /// Lets a cluster at rest run until its members count as stable, and tells whether it has the level of its version then.
   boolean reachesItsLevel() {
     for (int second = 0; active && cluster.levels.level == 1 && second < 20; second++) {
-      world.breathe();
-      world.pass();
+      world.run(1);
     }
     return cluster.levels.level == (active ? 2 : 1);
   }

@@ -6,13 +6,11 @@ import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.crd.v1alpha1.UserSpecBuilder;
 import io.coxswain.crd.v1alpha1.UserSpecPermissionSpecBuilder;
-import io.coxswain.operator.status.Outcome;
+import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.AuthState.User;
 import io.coxswain.operator.storeclient.Permission;
-import io.coxswain.operator.user.UserPlan;
-import io.coxswain.operator.view.ObjectView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,19 +64,10 @@ public final class ModelUsers {
     return Optional.ofNullable(passwords.get(user));
   }
 
-  /// What the operator does for one user, until something is refused.
-  Outcome carryOut(UserPlan.Task task, ModelCluster cluster) {
-    if (task.forgets()) {
-      ObjectView.Key secret =
-          new ObjectView.Key("Secret", cluster.names.userSecret(task.user().orElseThrow()));
-      cluster.secrets.remove(secret.name());
-      cluster.objects.remove(secret);
-    }
-    return task.changes().stream()
-        .flatMap(change -> change(change).stream())
-        .findFirst()
-        .<Outcome>map(Outcome.NotDone::new)
-        .orElseGet(Outcome.Done::new);
+  public Answer<AuthChange> respond(AuthChange change) {
+    return change(change)
+        .<Answer<AuthChange>>map(why -> new Answer.Refused<>(Answer.Refusal.OTHER, why))
+        .orElseGet(() -> new Answer.Answered<>(change));
   }
 
   /// Carries out one change.

@@ -3,26 +3,22 @@ package io.coxswain.operator.model;
 import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.site.Placement;
 import io.coxswain.api.site.Site;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.assess.ByteSize;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.observe.ModelObserver;
 import io.coxswain.operator.storeclient.MemberHealth;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.ClusterViewBuilder;
-import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
-import io.coxswain.operator.view.SitesView;
-import io.coxswain.operator.view.SpecFields;
 import io.coxswain.operator.view.StatefulSetView;
-import io.coxswain.operator.view.UserAnnotations;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// What an observer would see of a [ModelCluster].
 public final class ModelViews {
@@ -32,66 +28,49 @@ public final class ModelViews {
   private ModelViews() {}
 
   public static ClusterView of(ModelCluster cluster) {
-    return of(cluster, FailedRead.NONE);
+    return new ModelObserver(cluster)
+        .observe(cluster.names, cluster.operator::memory)
+        .orElseThrow();
   }
 
-  /// What the operator sees when one of its reads fails.
-  public static ClusterView of(ModelCluster cluster, FailedRead failed) {
+  public static Condition condition(StoreClusterStatus status, String type) {
+    return find(status, type).orElseThrow();
+  }
+
+  /// As `STATUS REASON: MESSAGE`; empty if the status lacks the condition.
+  public static String conditionText(StoreClusterStatus status, String type) {
+    return find(status, type)
+        .map(found -> found.status() + " " + found.reason() + ": " + found.message())
+        .orElse("");
+  }
+
+  private static Optional<Condition> find(StoreClusterStatus status, String type) {
+    List<Condition> all = Objects.requireNonNullElse(status.conditions(), List.of());
+    return all.stream().filter(condition -> condition.type().equals(type)).findFirst();
+  }
+
+  public static Optional<StatefulSetView> statefulSet(ModelCluster cluster) {
+    return cluster.setReplicas.map(replicas ->
+        new StatefulSetView(
+            "uid-of-set",
+            "" + cluster.setVersion,
+            replicas,
+            cluster.setMadeFrom,
+            cluster.setTemplate,
+            cluster.setImage,
+            cluster.setEdited,
+            cluster.setHearsOfRecoveries,
+            cluster.setVolumesFrom,
+            Optional.ofNullable(cluster.setStorage.storageClassName()),
+            ByteSize.parse(cluster.setStorage.size()),
+            false));
+  }
+
+  static SortedMap<String, PodView> pods(ModelCluster cluster) {
     SortedMap<String, PodView> pods = new TreeMap<>();
     cluster.podReady.forEach((pod, ready) ->
         pods.put(pod, cluster.nodes.sidecar.observe(pod(cluster, pod, ready), cluster.upMillis)));
-    SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
-    pods.keySet().forEach(pod -> answers.put(pod, answer(cluster, pod)));
-    return ClusterViewBuilder.builder()
-        .now(cluster.now())
-        .upMillis(cluster.upMillis)
-        .names(cluster.names)
-        .uid(ModelCluster.UID)
-        .generation(cluster.generation)
-        .resourceVersion("rv-" + cluster.setVersion)
-        .spec(cluster.spec())
-        .specProblems(cluster.specProblems)
-        .specFields(SpecFields.NONE)
-        .status(cluster.status)
-        .annotations(new UserAnnotations(cluster.acceptedClusterId, cluster.restart))
-        .tasks(
-            cluster.tasks.unreadable || failed.equals(FailedRead.TASKS)
-                ? Optional.empty()
-                : Optional.of(cluster.tasks.open()))
-        .statefulSet(
-            cluster.setReplicas.map(replicas ->
-                new StatefulSetView(
-                    "uid-of-set",
-                    "" + cluster.setVersion,
-                    replicas,
-                    cluster.setMadeFrom,
-                    cluster.setTemplate,
-                    cluster.setImage,
-                    cluster.setEdited,
-                    cluster.setHearsOfRecoveries,
-                    cluster.setVolumesFrom,
-                    Optional.ofNullable(cluster.setStorage.storageClassName()),
-                    ByteSize.parse(cluster.setStorage.size()),
-                    false)))
-        .genesis(cluster.genesis)
-        .pods(pods)
-        .podBlockers(cluster.podBlockers)
-        .volumes(cluster.volumes)
-        .nodes(cluster.nodes.all())
-        .platform(cluster.nodes.platform)
-        .objects(
-            Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream())
-                .filter(object -> !object.key().equals(failed.key()))
-                .toList())
-        .secrets(failed.readable(cluster.secrets))
-        .sources(cluster.sources)
-        .unreadable(failed.unreadable())
-        .answers(answers)
-        .leader(leader(cluster, answers))
-        .memory(cluster.memory)
-        .helpers(cluster.helpers.view(!failed.equals(FailedRead.BACKUPS)))
-        .sites(SitesView.NONE)
-        .build();
+    return pods;
   }
 
   private static PodView pod(ModelCluster cluster, String name, boolean ready) {
@@ -111,7 +90,7 @@ public final class ModelViews {
         name,
         made.uid(),
         cluster.nodes.of(name),
-        Optional.of("10.0.0.1"),
+        Optional.of(name),
         cluster.runs(name) || cluster.lost.isAttempting(name),
         ready && cluster.corruptAlarms.isEmpty(),
         cluster.stuck.contains(made.uid()),
@@ -129,32 +108,7 @@ public final class ModelViews {
     return ends ? cluster.lost.restartsOf(name, made.uid()) : 0;
   }
 
-  private static Answer<MemberReport> answer(ModelCluster cluster, String pod) {
-    return cluster
-        .member(pod)
-        .filter(member -> member.up && !cluster.operatorCutOff)
-        .<Answer<MemberReport>>map(member -> new Answer.Answered<>(report(cluster, member)))
-        .orElseGet(() -> new Answer.Unreachable<>("connection refused"));
-  }
-
-  private static Optional<LeaderView> leader(
-      ModelCluster cluster, SortedMap<String, Answer<MemberReport>> answers) {
-    return cluster
-        .leader
-        .flatMap(cluster::member)
-        .flatMap(member ->
-            Optional.ofNullable(answers.get(member.pod))
-                .flatMap(answer -> answer.response())
-                .map(report ->
-                    new LeaderView(
-                        member.pod,
-                        report,
-                        cluster.leaderConfirmed && cluster.hasQuorum(),
-                        Optional.of(cluster.users.state()),
-                        cluster.tenants.list())));
-  }
-
-  private static MemberReport report(ModelCluster cluster, ModelMember self) {
+  static MemberReport report(ModelCluster cluster, ModelMember self) {
     boolean leads = cluster.leader.equals(Optional.of(self.id));
     return new MemberReport(
         cluster.clusterId,
@@ -229,7 +183,7 @@ public final class ModelViews {
         .toList();
   }
 
-  private static MemberReport.Membership membership(ModelCluster cluster) {
+  static MemberReport.Membership membership(ModelCluster cluster) {
     return new MemberReport.Membership(
         cluster.membershipIndex,
         cluster.members.stream()

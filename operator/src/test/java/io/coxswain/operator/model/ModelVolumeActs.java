@@ -6,6 +6,7 @@ import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.view.VolumeExpansion;
 import io.coxswain.operator.view.VolumeView;
+import io.coxswain.operator.view.VolumeViewBuilder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -109,8 +110,8 @@ final class ModelVolumeActs {
     return change(
         volume,
         adopted -> {
-          adopted.ownerUid = Optional.of(ModelCluster.UID);
-          adopted.previousOwnerUids = volume.ownersAfterAdoption();
+          adopted.ownerUid(Optional.of(ModelCluster.UID));
+          adopted.previousOwnerUids(volume.ownersAfterAdoption());
         });
   }
 
@@ -132,7 +133,7 @@ final class ModelVolumeActs {
           "deleted the volume of %s, which the operator did not remove",
           pod);
     }
-    Outcome outcome = change(volume, deleted -> deleted.deletedAt = Optional.of(cluster.now()));
+    Outcome outcome = change(volume, deleted -> deleted.deletedAt(Optional.of(cluster.now())));
     if (!cluster.pods.containsKey(pod)) {
       cluster.volumes.remove(volume.name());
     }
@@ -153,19 +154,19 @@ final class ModelVolumeActs {
     return change(
         volume,
         grown -> {
-          grown.madeFrom = Optional.empty();
-          grown.requestedBytes = ByteSize.parse(size);
-          grown.expansion =
+          grown.madeFrom(Optional.empty());
+          grown.requestedBytes(ByteSize.parse(size));
+          grown.expansion(
               new VolumeExpansion(
                   Optional.of(cluster.now()),
                   Optional.ofNullable(cluster.pods.get(volume.pod())).map(ModelPod::uid),
-                  grown.expansion.fileSystemPendingSince(),
+                  grown.expansion().fileSystemPendingSince(),
                   false,
-                  Optional.empty());
+                  Optional.empty()));
         });
   }
 
-  private Outcome change(VolumeView volume, Consumer<ChangedVolume> change) {
+  private Outcome change(VolumeView volume, Consumer<VolumeViewBuilder> change) {
     return cluster.disks.change(volume, change) ? new Outcome.Done() : ANOTHER_VOLUME;
   }
 

@@ -1,5 +1,6 @@
 package io.coxswain.operator.model;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -60,6 +61,10 @@ public final class ModelWire {
     return writes;
   }
 
+  public boolean hasBroken() {
+    return !isSound() && writes > breakAt;
+  }
+
   boolean isSound() {
     return breakAt < 0;
   }
@@ -69,31 +74,23 @@ public final class ModelWire {
     return isSound() ? "sound" : "broken (%s at write %d)".formatted(how, breakAt);
   }
 
-  public <T> T carry(Supplier<T> write) {
+  <T> T carry(Supplier<T> write) {
     boolean breaks = writes++ == breakAt;
     if (breaks && how == Break.DIES_BEFORE) {
-      throw new Broken(how);
+      throw new Died();
     }
     T reply = write.get();
+    if (breaks && how == Break.DIES_AFTER) {
+      throw new Died();
+    }
     if (breaks) {
-      throw new Broken(how);
+      throw new KubernetesClientException("the response was lost");
     }
     return reply;
   }
 
-  /// The operator hears nothing of what it wrote.
-  public static final class Broken extends RuntimeException {
+  /// The operator's process ends. It is an `Error`, so that no handler of the operator runs.
+  public static final class Died extends Error {
     private static final long serialVersionUID = 1L;
-
-    private final Break how;
-
-    Broken(Break how) {
-      super("the wire broke: " + how, null, false, false);
-      this.how = how;
-    }
-
-    public boolean operatorDied() {
-      return how != Break.REPLY_LOST;
-    }
   }
 }

@@ -1,30 +1,19 @@
 package io.coxswain.operator.model;
 
-import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
-import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.controller.ModelOperator;
 import io.coxswain.operator.decision.Decision;
-import io.coxswain.operator.decision.Refusals;
-import io.coxswain.operator.decision.RefusedObjects;
-import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.plan.Planner;
 import io.coxswain.operator.resource.DesiredObjects;
-import io.coxswain.operator.status.Outcome;
-import io.coxswain.operator.status.StatusAssembler;
-import io.coxswain.operator.status.TaskStatuses;
-import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.ObjectView;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -32,20 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A cluster, the controllers around it, and the operator's pass over it.
+/// Advances one cluster: its Kubernetes controllers, its members and its operator.
 public final class ModelWorld {
-  public static final PlanSettings SETTINGS =
-      new PlanSettings(
-          "coxswain/store-node",
-          "0.1.0",
-          List.of(),
-          Duration.ofMinutes(1),
-          Duration.ofSeconds(30),
-          Optional.of("operators"));
-
-  private static final String BUDGET = "PodDisruptionBudget";
-  private static final String VOLUME = "PersistentVolumeClaim";
-  private static final String REFUSAL = "refused by a webhook";
+  public static final PlanSettings SETTINGS = settings("0.1.0");
 
   /// `-Dcoxswain.story=N` shows more of a failed history.
   private static final int STORY_LINES_MAX = Integer.getInteger("coxswain.story", 60);
@@ -65,20 +43,24 @@ public final class ModelWorld {
   /// The read that fails in the next pass.
   public FailedRead failsNext = FailedRead.NONE;
 
-  private final Planner planner;
   private final Deque<String> story = new ArrayDeque<>();
   private String lastEvent = "";
   private Optional<ClusterView> seen = Optional.empty();
   private long seenMillis;
 
   public ModelWorld(ModelCluster cluster) {
-    this(cluster, SETTINGS);
+    this.cluster = cluster;
+    this.acts = cluster.acts;
   }
 
-  public ModelWorld(ModelCluster cluster, PlanSettings settings) {
-    this.cluster = cluster;
-    this.planner = new Planner(settings);
-    this.acts = new ModelActs(cluster);
+  public static PlanSettings settings(String storeVersion) {
+    return new PlanSettings(
+        "coxswain/store-node",
+        storeVersion,
+        List.of(),
+        Duration.ofMinutes(1),
+        Duration.ofSeconds(30),
+        Optional.of("operators"));
   }
 
   /// Adds to the story, unless it is empty or the same again.
@@ -119,23 +101,23 @@ public final class ModelWorld {
   /// What the planner says of the world as it is.
   public Decision decide() {
     ClusterView view = ModelViews.of(cluster);
-    return planner.decide(view, refused(DesiredObjects.of(view, SETTINGS)));
+    var dryRun = new ModelWriter(cluster).apply(view, DesiredObjects.of(view, SETTINGS), true);
+    return new Planner(cluster.settings).decide(view, dryRun.refused());
   }
 
   /// A pass of a second operator that doesn't know yet that it lost its lease: it decides from what
   /// it saw a while ago, and its status write fails.
-  public Decision stalePass() {
+  void stalePass() {
     // No precondition of an eviction covers a PVC, so no operator can allow for a deletion that
     // follows its read.
     ClusterView old =
         seen.filter(_ -> seenMillis > cluster.disks.lastDeletedMillis)
             .orElseGet(() -> ModelViews.of(cluster));
-    Decision decision = planner.decide(old, refused(DesiredObjects.of(old, SETTINGS)));
-    if (decision instanceof Decision.Act(var step, var _, var _)) {
-      acts.run(step, false);
-    }
+    acts.fresh = false;
+    cluster.requests.wire = ModelWire.sound();
+    Decision decision = new ModelOperator(cluster).resume(old).decision().orElseThrow();
+    acts.fresh = true;
     note("a second operator: " + brief(decision));
-    return decision;
   }
 
   /// One pass of the operator.
@@ -143,91 +125,52 @@ public final class ModelWorld {
     return pass(ModelWire.sound());
   }
 
-  /// One pass over a wire that may break. Where the operator dies of it, all it remembered is gone.
+  /// Runs one reconcile over a wire that may break. If the operator dies before it has planned, this
+  /// returns what its successor would decide.
   public Decision pass(ModelWire wire) {
-    ClusterView view = ModelViews.of(cluster, failsNext);
-    failsNext = FailedRead.NONE;
     cluster.levels.noteStatus();
-    if (cluster.upMillis - seenMillis > STALE_MILLIS) {
-      seen = Optional.of(view);
+    cluster.requests.wire = wire;
+    Optional<Decision> planned = cluster.operator.reconcile(failsNext).decision();
+    failsNext = FailedRead.NONE;
+    if (planned.isPresent() && cluster.upMillis - seenMillis > STALE_MILLIS) {
+      seen = Optional.of(cluster.requests.view());
       seenMillis = cluster.upMillis;
     }
-    DesiredObjects desired = DesiredObjects.of(view, SETTINGS);
-    Decision decision = planner.decide(view, refused(view, desired));
+    Decision decision = planned.orElseGet(this::decide);
     note("the operator, on a %s wire: %s".formatted(wire, brief(decision)));
-    cluster.memory = MemoryUpdate.of(view, Map.of());
-    try {
-      carryOut(view, desired, decision, wire);
-    } catch (ModelWire.Broken broken) {
-      if (broken.operatorDied()) {
-        cluster.memory = ClusterMemory.EMPTY;
-      }
-    }
     return decision;
   }
 
-  private void carryOut(
-      ClusterView view, DesiredObjects desired, Decision decision, ModelWire wire) {
-    Map<ObjectView.Key, String> applied = new HashMap<>();
-    for (HasMetadata object : desired.apply()) {
-      if (!cluster.refusedKinds.contains(object.getKind())) {
-        applied.put(DesiredObjects.key(object), wire.carry(() -> cluster.apply(object)));
+  public List<Decision.Act> run(int seconds) {
+    return run(seconds, ModelWire.sound());
+  }
+
+  /// Reconciles at the end of each second, and returns the decisions that had a step.
+  public List<Decision.Act> run(int seconds, ModelWire wire) {
+    List<Decision.Act> taken = new ArrayList<>();
+    for (int i = 0; i < seconds; i++) {
+      breathe();
+      if (pass(wire) instanceof Decision.Act act) {
+        taken.add(act);
       }
     }
-    if (!cluster.refusedKinds.contains(BUDGET)) {
-      desired.delete().forEach(surplus -> wire.carry(() -> cluster.delete(surplus)));
-    }
-    if (!cluster.refusedKinds.contains(VOLUME)) {
-      desired.marks().forEach(mark -> wire.carry(() -> cluster.disks.mark(mark)));
-    }
-    Outcome outcome =
-        decision instanceof Decision.Act(var step, var _, var _)
-            ? act(step, wire)
-            : new Outcome.Idle();
-    StoreClusterStatus next = StatusAssembler.assemble(view, decision, outcome);
-    if (!next.equals(cluster.status)) {
-      cluster.status = wire.carry(() -> cluster.status = next);
-    }
-    cluster.memory = MemoryUpdate.of(view, applied);
-    if (decision instanceof Decision.Act(var step, var _, var _)) {
-      cluster.memory = Refusals.withOutcome(cluster.memory, view, step, outcome.refusal());
-    }
-    planner.taskStatuses(view, refused(view, desired), decision).stream()
-        .filter(answer -> !TaskStatuses.of(answer, view.now()).equals(answer.task().status()))
-        .forEach(answer -> wire.carry(() -> cluster.tasks.tell(answer)));
+    return taken;
   }
 
-  private RefusedObjects refused(ClusterView view, DesiredObjects desired) {
-    Map<ObjectView.Key, String> refused = new HashMap<>(refused(desired).errors());
-    refused.putAll(view.unreadable());
-    return new RefusedObjects(refused);
+  public List<Decision.Act> reconcile(int seconds) {
+    return reconcile(seconds, ModelWire.sound());
   }
 
-  /// What the API server says of everything that the operator would write beside its act.
-  private RefusedObjects refused(DesiredObjects desired) {
-    Map<ObjectView.Key, String> refused = new HashMap<>();
-    desired.apply().forEach(object -> refused.put(DesiredObjects.key(object), REFUSAL));
-    desired.delete().forEach(budget -> refused.put(budget.key(), REFUSAL));
-    desired
-        .marks()
-        .forEach(mark -> refused.put(new ObjectView.Key(VOLUME, mark.volume().name()), REFUSAL));
-    refused.keySet().removeIf(object -> !cluster.refusedKinds.contains(object.kind()));
-    return new RefusedObjects(refused);
-  }
-
-  private Outcome act(Step step, ModelWire wire) {
-    if (step.isStatusWrite()) {
-      // The status write is the act.
-      return acts.run(step, true);
-    }
-    try {
-      return wire.carry(() -> acts.run(step, true));
-    } catch (ModelWire.Broken broken) {
-      if (broken.operatorDied()) {
-        throw broken;
+  /// Like [#run], but reconciles at the start of each second.
+  public List<Decision.Act> reconcile(int seconds, ModelWire wire) {
+    List<Decision.Act> taken = new ArrayList<>();
+    for (int i = 0; i < seconds; i++) {
+      if (pass(wire) instanceof Decision.Act act) {
+        taken.add(act);
       }
-      return new Outcome.NotDone("no answer came, it may have been done");
+      breathe();
     }
+    return taken;
   }
 
   /// The other controllers and the members do their work once.
@@ -302,7 +245,7 @@ public final class ModelWorld {
       cluster.podReady.computeIfPresent(member.pod, (_, _) -> false);
       return;
     }
-    if ((member.learner && !member.started) || cluster.hasJustStarted(member.pod)) {
+    if ((member.learner && !member.started) || hasJustStarted(member.pod)) {
       member.up = true;
     }
     // One that joins and hears no leader has nothing to write.
@@ -385,5 +328,13 @@ public final class ModelWorld {
       }
     }
     return false;
+  }
+
+  /// Whether a pod's container has begun to run since the last tick.
+  private boolean hasJustStarted(String pod) {
+    return cluster.startMillis > 0
+        && Optional.ofNullable(cluster.pods.get(pod))
+            .filter(made -> cluster.upMillis - made.startsAtMillis() < ModelCluster.TICK_MILLIS)
+            .isPresent();
   }
 }

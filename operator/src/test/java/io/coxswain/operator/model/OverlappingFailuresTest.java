@@ -41,7 +41,7 @@ public class OverlappingFailuresTest {
 
   @Test
   void aQuorumRecoveryFirstStopsTheOtherRunningMember() {
-    reconcile(3);
+    world.run(3);
     var lostCluster = cluster.clusterId;
     List.of("config-2", "config-3", "config-4").forEach(cluster.lost::damage);
     var recovery = StoreTaskSpecRecoverQuorumBuilder.builder().build();
@@ -57,20 +57,13 @@ public class OverlappingFailuresTest {
     cluster.replicas = 3;
     for (int pass = 0; cluster.member("config-4").isPresent(); pass++) {
       assertThat(pass).as(world::story).isLessThan(100);
-      reconcile(1);
+      world.run(1);
     }
     cluster.stuck.add(Objects.requireNonNull(cluster.pods.get("config-4")).uid());
     event.run();
-    reconcile(20);
+    world.run(20);
     assertThat(world.acts.litter()).as("the PVC that awaits its pod").contains("data-config-4");
     cluster.deletePod("config-4");
-  }
-
-  private void reconcile(int passes) {
-    for (int pass = 0; pass < passes; pass++) {
-      world.breathe();
-      world.pass();
-    }
   }
 
   private void assertSettlesWith(int voters) {

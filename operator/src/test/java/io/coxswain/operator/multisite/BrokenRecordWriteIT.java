@@ -18,10 +18,10 @@ class BrokenRecordWriteIT {
   private static void run(ModelWire wire) {
     SiteWorld world = new SiteWorld(1);
     ModelSite east = world.first(1);
-    east.operator.recordWire = wire;
+    east.cluster.requests.recordWire = wire;
     world.settle();
     ModelSite west = world.join("west", 2);
-    west.operator.recordWire = wire;
+    west.cluster.requests.recordWire = wire;
     world.settle();
 
     east.roll();
@@ -29,8 +29,8 @@ class BrokenRecordWriteIT {
     world.settle();
     world.destroy(east);
     world.run(10);
-    assertThat(west.tasks.run("giveUpSite: {site: 'east'}")).startsWith("SUCCEEDED");
-    assertThat(west.tasks.run("takeOwnership: {}")).startsWith("SUCCEEDED");
+    assertThat(west.runTask("giveUpSite: {site: 'east'}")).startsWith("SUCCEEDED");
+    assertThat(west.runTask("takeOwnership: {}")).startsWith("SUCCEEDED");
     world.settle();
 
     assertThat(west.condition("SitesHealthy"))

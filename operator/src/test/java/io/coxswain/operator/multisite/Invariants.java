@@ -30,7 +30,7 @@ final class Invariants {
       return;
     }
     world.require(
-        member.home == by || by.tasks.givesUp(member.home.name),
+        member.home == by || by.givesUp(member.home.name),
         "%s removed a voter of %s without a task".formatted(by.name, member.home.name));
     world.reached.add(
         member.isStaying() ? RarePath.HEALTHY_VOTER_REMOVED : RarePath.LOST_VOTER_REMOVED);
@@ -45,7 +45,8 @@ final class Invariants {
     if (staying < voters.size() - 1) {
       world.reached.add(RarePath.STOP_WHILE_A_VOTER_IS_DOWN);
     }
-    boolean unforeseen = failedAt + RaftGroup.HEALTH_LAG_SECONDS >= by.operator.appliedViewAt;
+    boolean unforeseen =
+        failedAt + RaftGroup.HEALTH_LAG_SECONDS >= by.cluster.requests.appliedViewMillis / 1000;
     world.require(
         staying > votersAfter / 2 || voters.size() == 1 || unforeseen,
         "%s %s cost the quorum".formatted(action, going.name));
@@ -69,9 +70,9 @@ final class Invariants {
         "two clusters have a quorum");
   }
 
-  void checkDeletion(StoreVolume volume) {
+  void checkDeletion(StoreMember data) {
     world.require(
-        volume.data.filter(world.store().voters()::contains).isEmpty(),
-        "the PVC of the voter %s was deleted".formatted(volume.pod));
+        !world.store().voters().contains(data),
+        "the PVC of the voter %s was deleted".formatted(data.name));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.api.site.Coordination;
 import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ObjectView;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -59,16 +60,16 @@ class JoinSitesIT {
   @Test
   void theJoinSecretIsNeededOnlyForTheJoin() {
     ModelSite west = world.start(2).join("west", 1);
-    west.userSecrets.clear();
+    west.cluster.sources = CertificateSources.NONE;
     world.run(30);
     assertThat(west.condition("Ready"))
         .contains("False", "credentialsSecretName must name a Secret");
     assertThat(west.pods()).isEmpty();
 
-    west.userSecrets.put("join", world.site("east").kubernetes.peerSecret());
+    west.copyJoinSecret(world.site("east"));
     world.settle();
-    west.userSecrets.clear();
-    assertThat(west.tasks.run("replaceMember: {member: 'config-west-0'}")).startsWith("SUCCEEDED");
+    west.cluster.sources = CertificateSources.NONE;
+    assertThat(west.runTask("replaceMember: {member: 'config-west-0'}")).startsWith("SUCCEEDED");
   }
 
   @Test
@@ -186,7 +187,7 @@ class JoinSitesIT {
     world.sites.forEach(site -> site.kubernetes.mountSeconds = 60);
     X509Certificate old = west.kubernetes.peerSecret().trusted().getFirst();
     west.edit("{tls: {authorityTrustDelay: '2m'}}");
-    west.kubernetes.delete(new ObjectView.Key("Secret", west.names.memberCaSecret()));
+    west.cluster.delete(new ObjectView.Key("Secret", west.names.memberCaSecret()));
 
     world.await(
         "no site trusts the old CA",
@@ -202,23 +203,23 @@ class JoinSitesIT {
   @CsvSource({"east, false", "west, false", "east, true", "west, true"})
   void aLostStatusIsRebuilt(String name, boolean isolated) {
     ModelSite site = world.start(1, 1, 1).site(name);
-    SitesStatus before = site.status.sites();
+    SitesStatus before = site.cluster.status.sites();
     StorePod pod = site.pod(0);
     if (isolated) {
       world.isolate(site);
       pod.crash(20);
     }
 
-    site.status = StoreClusterStatus.UNWRITTEN;
+    site.cluster.status = StoreClusterStatus.UNWRITTEN;
     for (int second = 0; second < 40; second++) {
       world.run(1);
       assertThat(site.kubernetes.evict(pod)).as("an eviction after %d s", second).isFalse();
-      assertThat(site.kubernetes.membersConfig).containsEntry("initial-cluster-state", "existing");
+      assertThat(site.cluster.membersConfig).containsEntry("initial-cluster-state", "existing");
     }
     world.network.heal();
     world.settle();
 
-    assertThat(site.status.sites()).isEqualTo(before);
+    assertThat(site.cluster.status.sites()).isEqualTo(before);
     assertThat(site.pods()).containsExactly(pod);
   }
 }

@@ -2,6 +2,7 @@ package io.coxswain.operator.multisite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.operator.view.CertificateSources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,9 +20,9 @@ class LostSiteIT {
 
   @Test
   void onlyAnotherSiteThatIsLostCanBeGivenUp() {
-    assertThat(east.tasks.run(GIVE_UP_WEST)).contains("REJECTED", "is healthy", "spec.site.leave");
-    assertThat(west.tasks.run(GIVE_UP_WEST)).contains("REJECTED", "west is this site");
-    assertThat(east.tasks.run("giveUpSite: {site: 'south'}")).contains("REJECTED", "no site south");
+    assertThat(east.runTask(GIVE_UP_WEST)).contains("REJECTED", "is healthy", "spec.site.leave");
+    assertThat(west.runTask(GIVE_UP_WEST)).contains("REJECTED", "west is this site");
+    assertThat(east.runTask("giveUpSite: {site: 'south'}")).contains("REJECTED", "no site south");
   }
 
   @Test
@@ -44,11 +45,11 @@ class LostSiteIT {
     world.isolate(east);
     assertThat(east.await("Available", "may only be cut off")).doesNotStartWith("True");
 
-    assertThat(east.tasks.run(GIVE_UP_WEST + ", deadlineSeconds: 30"))
+    assertThat(east.runTask(GIVE_UP_WEST + ", deadlineSeconds: 30"))
         .contains("REJECTED", "waiting for a quorum");
-    assertThat(east.tasks.run("recoverQuorum: {}"))
+    assertThat(east.runTask("recoverQuorum: {}"))
         .contains("REJECTED", "abandonSites to [north, west]");
-    assertThat(east.tasks.run("recoverQuorum: {abandonSites: ['west']}")).startsWith("REJECTED");
+    assertThat(east.runTask("recoverQuorum: {abandonSites: ['west']}")).startsWith("REJECTED");
     assertThat(west.condition("SitesHealthy"))
         .contains("False SiteUnreachable", "no member in east");
 
@@ -61,11 +62,11 @@ class LostSiteIT {
   @ValueSource(booleans = {true, false})
   void aSiteThatWasGivenUpStaysOutAndItsNameCanBeReused(boolean keptJoinSecret) {
     if (!keptJoinSecret) {
-      west.userSecrets.clear();
+      west.cluster.sources = CertificateSources.NONE;
     }
     world.isolate(west);
     world.run(10);
-    assertThat(east.tasks.run(GIVE_UP_WEST)).startsWith("SUCCEEDED");
+    assertThat(east.runTask(GIVE_UP_WEST)).startsWith("SUCCEEDED");
     world.run(30);
 
     world.network.heal();
@@ -90,10 +91,10 @@ class LostSiteIT {
     world.destroy(east);
     world.run(10);
 
-    assertThat(west.tasks.run("giveUpSite: {site: 'east'}"))
+    assertThat(west.runTask("giveUpSite: {site: 'east'}"))
         .contains("SUCCEEDED", "it was the owner");
     assertThat(north.await("SitesHealthy", "NoOwnerSite")).contains("takeOwnership");
-    assertThat(west.tasks.run("takeOwnership: {}")).startsWith("SUCCEEDED");
+    assertThat(west.runTask("takeOwnership: {}")).startsWith("SUCCEEDED");
     north.roll();
     world.settle();
   }
@@ -104,7 +105,7 @@ class LostSiteIT {
     west.pod(1).crash(1000);
     east.pod(1).crash(1000);
 
-    assertThat(east.tasks.run(ABANDON + ", deadlineSeconds: 90"))
+    assertThat(east.runTask(ABANDON + ", deadlineSeconds: 90"))
         .contains("REJECTED", "config-west-0 in site west is still running");
     assertThat(world.groups).hasSize(1);
   }
@@ -116,18 +117,17 @@ class LostSiteIT {
     List.of(last == east ? west : east, north).forEach(world::destroy);
 
     assertThat(
-            last.tasks.run(
+            last.runTask(
                 "recoverQuorum: {survivor: '%s', abandonSites: ['east', 'west', 'north']}"
                     .formatted(last.pod(0).name)))
         .startsWith("SUCCEEDED");
     if (last == west) {
       last.await("SitesHealthy", "NoOwnerSite");
-      assertThat(last.tasks.run("takeOwnership: {}")).contains("REJECTED", "settings are unknown");
-      assertThat(last.tasks.run("takeOwnership: {acceptDifferences: true}"))
-          .startsWith("SUCCEEDED");
+      assertThat(last.runTask("takeOwnership: {}")).contains("REJECTED", "settings are unknown");
+      assertThat(last.runTask("takeOwnership: {acceptDifferences: true}")).startsWith("SUCCEEDED");
     }
     last.await("Ready", "delete pvc");
-    last.kubernetes.volumes.remove(last.names.pod(1));
+    last.cluster.volumes.remove(last.names.volume(last.names.pod(1)));
     world.settle();
     world.join("north", 1);
     world.settle();

@@ -5,35 +5,20 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.coxswain.api.site.Turn;
-import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.schema.StoreClusterReader;
-import io.coxswain.operator.storeclient.Answer;
-import io.coxswain.operator.storeclient.Endpoint;
-import io.coxswain.operator.storeclient.MemberReport;
-import io.coxswain.operator.view.AuxiliaryView;
 import io.coxswain.operator.view.CertificateSources;
-import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
-import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.ClusterViewBuilder;
-import io.coxswain.operator.view.NodeView;
-import io.coxswain.operator.view.Platform;
-import io.coxswain.operator.view.PodView;
-import io.coxswain.operator.view.SecretView;
-import io.coxswain.operator.view.SitesView;
-import io.coxswain.operator.view.SpecFields;
-import io.coxswain.operator.view.UserAnnotations;
-import io.coxswain.operator.view.VolumeView;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// One StoreCluster, as its user edits and reads it.
 final class ModelSite {
@@ -44,32 +29,29 @@ final class ModelSite {
           .build();
 
   final SiteWorld world;
+  final ModelCluster cluster;
   final String name;
   final ClusterNames names;
-  final String uid;
   final SiteKubernetes kubernetes;
-  final SiteTasks tasks;
-  final SiteOperator operator;
-  final Map<String, SecretView> userSecrets = new HashMap<>();
+  final OperatorSchedule operator;
 
   /// The DNS domains under which all sites reach these pods.
   final Set<String> domains = new HashSet<>();
 
-  StoreClusterStatus status = StoreClusterStatus.UNWRITTEN;
-  long generation;
   private JsonNode json = JSON.createObjectNode();
-  private StoreClusterReader.Reading spec = StoreClusterReader.spec(json);
-  private Optional<String> restart = Optional.empty();
 
   ModelSite(SiteWorld world, String name, String storeCluster) {
     this.world = world;
     this.name = name;
-    this.names = new ClusterNames("demo", storeCluster);
-    this.uid = "cluster-" + world.nextId();
+    this.cluster = new ModelCluster(storeCluster, "cluster-" + world.nextId());
+    this.names = cluster.names;
     this.kubernetes = new SiteKubernetes(this);
-    this.tasks = new SiteTasks(this);
-    this.operator = new SiteOperator(this);
+    this.operator = new OperatorSchedule(this);
     domains.add(name + ".test");
+    cluster.upMillis = world.now * 1000;
+    cluster.settings = ModelWorld.settings("0.3.0");
+    cluster.workload = kubernetes;
+    cluster.restartOperator();
   }
 
   /// Merges fields into the spec.
@@ -80,8 +62,10 @@ final class ModelSite {
     } catch (JsonProcessingException invalid) {
       throw new IllegalArgumentException(patch, invalid);
     }
-    spec = StoreClusterReader.spec(json);
-    generation++;
+    StoreClusterReader.Reading reading = StoreClusterReader.spec(json);
+    cluster.declared = reading.spec();
+    cluster.specProblems = reading.problems();
+    cluster.generation++;
   }
 
   void declareSite() {
@@ -91,7 +75,7 @@ final class ModelSite {
   /// Requests a rolling restart.
   void roll() {
     world.note(name + " is to restart");
-    restart = Optional.of("restart-" + world.nextId());
+    cluster.restart = Optional.of("restart-" + world.nextId());
   }
 
   StorePod pod(int ordinal) {
@@ -109,13 +93,8 @@ final class ModelSite {
         .filter(_ -> domains.contains(domain) || (from == this && domain.equals(names.peerHost())));
   }
 
-  /// As `STATUS REASON: MESSAGE`; empty if the status lacks it.
   String condition(String type) {
-    return Optional.ofNullable(status.conditions()).orElse(List.of()).stream()
-        .filter(condition -> condition.type().equals(type))
-        .map(found -> found.status() + " " + found.reason() + ": " + found.message())
-        .findFirst()
-        .orElse("");
+    return ModelViews.conditionText(cluster.status, type);
   }
 
   /// Runs until the condition contains a text, and returns it.
@@ -132,65 +111,48 @@ final class ModelSite {
   boolean isSettled(long since) {
     return operator.restedAt > since
         && condition("Ready").startsWith("True")
-        && tasks.open().isEmpty()
-        && pods().size() == spec.spec().wantedReplicas()
+        && cluster.tasks.open().isEmpty()
+        && pods().size() == cluster.spec().wantedReplicas()
         && pods().stream().allMatch(pod -> pod.ready && !pod.draining && !pod.isTerminating());
   }
 
   /// What the operator's watches see; a change starts a reconcile.
   List<Object> watched() {
     return List.of(
-        generation,
-        restart,
-        tasks.open(),
-        kubernetes.minAvailable(),
+        cluster.generation,
+        cluster.restart,
+        cluster.tasks.open(),
+        cluster.observedMinAvailable(),
         pods().stream().map(pod -> List.of(pod.view(), pod.cordoned)).toList());
   }
 
-  /// The objects and members of this site alone.
-  ClusterView localView(ClusterMemory memory) {
-    SortedMap<String, PodView> pods = new TreeMap<>();
-    SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
-    for (StorePod pod : pods()) {
-      pods.put(pod.name, pod.view());
-      answers.put(
-          pod.name, new SiteAdmin(this).describe(new Endpoint(pod.name, ClusterNames.CLIENT_PORT)));
+  /// Creates a StoreTask with these fields in its spec.
+  void createTask(String fields) {
+    world.note(name + " gets a task: " + fields);
+    String spec = "{cluster: '%s', %s}".formatted(names.name(), fields);
+    try {
+      cluster.tasks.ask("task-" + world.nextId(), JSON.readValue(spec, StoreTaskSpec.class));
+    } catch (JsonProcessingException invalid) {
+      throw new IllegalArgumentException(fields, invalid);
     }
-    SortedMap<String, VolumeView> volumes = new TreeMap<>();
-    kubernetes.volumes.forEach((pod, volume) -> volumes.put(names.volume(pod), volume.view()));
-    return ClusterViewBuilder.builder()
-        .now(world.instant())
-        .upMillis(world.now * 1000)
-        .names(names)
-        .uid(uid)
-        .generation(generation)
-        .resourceVersion("rv-" + generation)
-        .spec(spec.spec())
-        .specFields(SpecFields.NONE)
-        .specProblems(spec.problems())
-        .status(status)
-        .annotations(new UserAnnotations(Optional.empty(), restart))
-        .tasks(Optional.of(tasks.open()))
-        .statefulSet(kubernetes.statefulSet)
-        .genesis(kubernetes.genesis)
-        .pods(pods)
-        .podBlockers(new TreeMap<>())
-        .volumes(volumes)
-        .nodes(
-            pods().stream()
-                .map(StorePod::node)
-                .collect(Collectors.toMap(NodeView::name, node -> node)))
-        .platform(Platform.UPSTREAM)
-        .objects(List.copyOf(kubernetes.objects.values()))
-        .secrets(kubernetes.secrets)
-        .sources(new CertificateSources(userSecrets, Map.of()))
-        .unreadable(Map.of())
-        .answers(answers)
-        .leader(Optional.empty())
-        .memory(memory)
-        .helpers(AuxiliaryView.NONE)
-        .sites(SitesView.NONE)
-        .build();
+  }
+
+  /// Creates a StoreTask, runs until it has finished, and returns `PHASE: MESSAGE`.
+  String runTask(String fields) {
+    createTask(fields);
+    world.await("the task has finished", () -> !cluster.tasks.all.getLast().isUnfinished());
+    StoreTaskStatus status = cluster.tasks.all.getLast().status();
+    return status.phase() + ": " + status.message();
+  }
+
+  boolean givesUp(String other) {
+    return cluster.tasks.open().stream()
+        .anyMatch(task -> task.spec().act().equals("giveUpSite " + other));
+  }
+
+  void copyJoinSecret(ModelSite from) {
+    cluster.sources =
+        new CertificateSources(Map.of("join", from.kubernetes.peerSecret()), Map.of());
   }
 
   @Override

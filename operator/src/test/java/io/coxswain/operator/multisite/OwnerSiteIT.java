@@ -31,9 +31,9 @@ class OwnerSiteIT {
     east.edit(USERS);
     world.settle();
 
-    assertThat(west.tasks.run("takeOwnership: {}")).contains("REJECTED", "spec.auth");
+    assertThat(west.runTask("takeOwnership: {}")).contains("REJECTED", "spec.auth");
     west.edit(USERS);
-    assertThat(west.tasks.run("takeOwnership: {}")).startsWith("SUCCEEDED");
+    assertThat(west.runTask("takeOwnership: {}")).startsWith("SUCCEEDED");
     world.settle();
     assertThat(world.store().users.state().users()).containsKey("app");
   }
@@ -46,9 +46,9 @@ class OwnerSiteIT {
     assertThat(east.await("Ready", "cannot leave")).contains("it is the owner", "takeOwnership");
     assertThat(world.store().voters()).hasSize(5);
 
-    assertThat(west.tasks.run("takeOwnership: {}")).isEqualTo("SUCCEEDED: site west is the owner");
+    assertThat(west.runTask("takeOwnership: {}")).isEqualTo("SUCCEEDED: site west is the owner");
     world.settle();
-    assertThat(east.kubernetes.volumes).isEmpty();
+    assertThat(east.cluster.volumes).isEmpty();
 
     world.destroy(east);
     west.roll();
@@ -61,7 +61,7 @@ class OwnerSiteIT {
 
   @Test
   void aLeavingSiteTransfersLeadershipOnlyOnce() {
-    assertThat(west.tasks.run("takeOwnership: {}")).startsWith("SUCCEEDED");
+    assertThat(west.runTask("takeOwnership: {}")).startsWith("SUCCEEDED");
     world.store().elect(east.pod(1).member());
     long term = world.store().term;
 
@@ -85,7 +85,7 @@ class OwnerSiteIT {
 
   @Test
   void aRestoreIsRejected() {
-    assertThat(east.tasks.run("restore: {from: {backup: 'nightly'}}"))
+    assertThat(east.runTask("restore: {from: {backup: 'nightly'}}"))
         .contains("REJECTED", "the other sites would keep serving the old data");
   }
 }

@@ -2,13 +2,13 @@ package io.coxswain.operator.multisite;
 
 import io.coxswain.api.site.Coordination;
 import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.operator.model.ModelTuning;
 import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.SiteRecord;
-import io.coxswain.operator.storeclient.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class RaftGroup {
   Optional<StoreMember> leader = Optional.empty();
   long term = 1;
   CoordinationRecord record = CoordinationRecord.getDefaultInstance();
-  Tuning.Policy policy = new Tuning.Policy(true, false, 0, 0);
+  final ModelTuning tuning = new ModelTuning();
   private final SiteWorld world;
   private long index = 1;
 

@@ -1,33 +1,33 @@
 package io.coxswain.operator.multisite;
 
 import io.coxswain.api.admin.ReadCoordinationResponse;
+import io.coxswain.operator.model.ModelAdmin;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.ClientIdentity;
 import io.coxswain.operator.storeclient.Endpoint;
-import io.coxswain.operator.storeclient.Lead;
-import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.ReadProof;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.SpaceSettings;
-import io.coxswain.operator.storeclient.StoreAdmin;
-import io.coxswain.operator.storeclient.Tenant;
-import io.coxswain.operator.storeclient.TenantChange;
 import io.coxswain.operator.storeclient.Tuning;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.SecretView;
-import io.coxswain.tempo.Timing;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The store as one site's operator reaches it: its own pods at the client port, and other members at their peer URLs.
-record SiteAdmin(ModelSite site) implements StoreAdmin {
+final class SiteAdmin extends ModelAdmin {
+  private final ModelSite site;
+
+  SiteAdmin(ModelSite site) {
+    super(site.cluster);
+    this.site = site;
+  }
+
   private Answer<StoreMember> connect(Endpoint endpoint) {
     if (endpoint.port() == ClusterNames.CLIENT_PORT) {
       return Optional.ofNullable(site.kubernetes.pods.get(endpoint.host()))
@@ -64,8 +64,12 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
             member.hasLeader() ? request.apply(member) : new Answer.Unreachable<>("no leader"));
   }
 
+  private <T> Answer<T> write(Endpoint endpoint, Function<StoreMember, Answer<T>> request) {
+    return site.cluster.requests.call(() -> withQuorum(endpoint, request));
+  }
+
   private <T> Answer<T> atLeader(Endpoint endpoint, Function<RaftGroup, Answer<T>> request) {
-    return withQuorum(
+    return write(
         endpoint,
         member ->
             member.leads()
@@ -74,23 +78,8 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
   }
 
   @Override
-  public MemberDeadlines deadlines() {
-    return MemberDeadlines.IN_CLUSTER;
-  }
-
-  @Override
-  public StoreAdmin forElectionTimeout(long electionMillis) {
-    return this;
-  }
-
-  @Override
   public Answer<MemberReport> describe(Endpoint endpoint) {
     return call(endpoint, member -> new Answer.Answered<>(member.report()));
-  }
-
-  @Override
-  public Answer<MemberReport> describePeer(Endpoint endpoint) {
-    return describe(endpoint);
   }
 
   @Override
@@ -114,7 +103,7 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
 
   @Override
   public Answer<Long> updateSites(Endpoint endpoint, SiteRecord changed) {
-    return withQuorum(endpoint, member -> member.group.update(changed));
+    return write(endpoint, member -> member.group.update(changed));
   }
 
   @Override
@@ -125,20 +114,7 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
 
   @Override
   public Answer<AuthChange> change(Endpoint endpoint, AuthChange change) {
-    return withQuorum(
-        endpoint,
-        member ->
-            member
-                .group
-                .users
-                .change(change)
-                .<Answer<AuthChange>>map(why -> new Answer.Refused<>(Answer.Refusal.OTHER, why))
-                .orElseGet(() -> new Answer.Answered<>(change)));
-  }
-
-  @Override
-  public Answer<TenantChange> change(Endpoint endpoint, TenantChange change) {
-    throw new AssertionError("no spec in this model has limits");
+    return write(endpoint, member -> member.group.users.respond(change));
   }
 
   @Override
@@ -151,50 +127,18 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
     return atLeader(
         leader,
         group -> {
-          group.policy = policy;
+          group.tuning.policy = policy;
           return new Answer.Answered<>(policy);
         });
   }
 
   @Override
   public Answer<SpaceSettings> configureSpace(Endpoint endpoint, SpaceSettings settings) {
-    return call(
-        endpoint,
-        member -> {
-          member.space = settings;
-          return new Answer.Answered<>(settings);
-        });
+    return site.cluster.requests.call(() -> call(endpoint, member -> member.configure(settings)));
   }
 
   @Override
   public Answer<AuthState> describeAuth(Endpoint endpoint) {
     return call(endpoint, member -> new Answer.Answered<>(member.group.users.state()));
   }
-
-  @Override
-  public Answer<List<Tenant>> listTenants(Endpoint endpoint) {
-    throw new AssertionError("no member in this model reports limits");
-  }
-
-  @Override
-  public Answer<Long> setTiming(Endpoint endpoint, long expectedEpoch, Timing timing) {
-    throw new AssertionError("no spec in this model has a fixed timing");
-  }
-
-  @Override
-  public Answer<Integer> raiseFeatureLevel(Endpoint endpoint, int level) {
-    throw new AssertionError("the feature level is the highest already");
-  }
-
-  @Override
-  public Runnable watchLeader(Endpoint endpoint, Consumer<Lead> told, Runnable lost) {
-    throw new AssertionError("a reconcile opens no watch");
-  }
-
-  /// The model has no clients.
-  @Override
-  public void drainClients(Endpoint member) {}
-
-  @Override
-  public void close() {}
 }

@@ -68,11 +68,11 @@ final class SiteHistory {
       case 5 ->
           anyPod(site)
               .ifPresent(
-                  pod -> site.tasks.create("replaceMember: {member: '%s'}".formatted(pod.name)));
+                  pod -> site.createTask("replaceMember: {member: '%s'}".formatted(pod.name)));
       case 6 -> site.edit("{replicas: %d}".formatted(random.nextInt(1, 4)));
       case 7 ->
           site.edit("{timing: {maxElectionMillis: %d}}".formatted(random.nextInt(3000, 9000)));
-      default -> site.tasks.create("takeOwnership: {acceptDifferences: true}");
+      default -> site.createTask("takeOwnership: {acceptDifferences: true}");
     }
   }
 
@@ -80,10 +80,10 @@ final class SiteHistory {
     Break how = any(List.of(Break.values()));
     switch (random.nextInt(6)) {
       case 0 -> site.operator.stop();
-      case 1 -> site.operator.wire = ModelWire.breaking(random.nextInt(8), how);
-      case 2 -> site.operator.recordWire = ModelWire.breaking(random.nextInt(3), how);
+      case 1 -> site.cluster.requests.wire = ModelWire.breaking(random.nextInt(8), how);
+      case 2 -> site.cluster.requests.recordWire = ModelWire.breaking(random.nextInt(3), how);
       case 3 -> site.operator.delaySecondsMax = random.nextInt(1, 12);
-      case 4 -> site.kubernetes.rejectsBudget = true;
+      case 4 -> site.cluster.refusedKinds.add("PodDisruptionBudget");
       default -> site.kubernetes.startSeconds = any(List.of(1, 20, 150));
     }
   }
@@ -102,7 +102,8 @@ final class SiteHistory {
     List<StoreMember> voters = world.store().voters();
     boolean removing =
         world.sites.stream()
-            .anyMatch(site -> site.status.operation() != null || !site.tasks.open().isEmpty());
+            .anyMatch(site ->
+                site.cluster.status.operation() != null || !site.cluster.tasks.open().isEmpty());
     return voters.size() >= (removing ? 5 : 3)
         && voters.stream().allMatch(voter -> voter.pod.isPresent());
   }
@@ -112,7 +113,7 @@ final class SiteHistory {
     world.network.heal();
     site.operator.start();
     site.operator.delaySecondsMax = 0;
-    site.kubernetes.rejectsBudget = false;
+    site.cluster.refusedKinds.clear();
     site.kubernetes.startSeconds = 3;
     site.pods().forEach(pod -> pod.cordoned = pod.draining);
   }

@@ -1,7 +1,6 @@
 package io.coxswain.operator.multisite;
 
 import io.coxswain.api.site.Turn;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
 
 /// The sites, their network and their clock.
 final class SiteWorld {
-  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final int WAIT_SECONDS_MAX = 1500;
 
   /// `-Dcoxswain.story=N` shows more of a failed history.
@@ -71,7 +69,7 @@ final class SiteWorld {
     site.edit(
         "{site: {peerCertificateName: 'config-peers.demo.svc', join: {credentialsSecretName: 'join', endpoints: ['%s']}}}"
             .formatted(inviting.pod(0).member().url));
-    site.userSecrets.put("join", inviting.kubernetes.peerSecret());
+    site.copyJoinSecret(inviting);
     return site;
   }
 
@@ -112,10 +110,6 @@ final class SiteWorld {
 
   long nextId() {
     return ++lastId;
-  }
-
-  Instant instant() {
-    return START.plusSeconds(now);
   }
 
   void run(int seconds) {

@@ -5,12 +5,12 @@ import io.coxswain.api.site.Placement;
 import io.coxswain.api.site.Site;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
+import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.MemberHealth;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.SpaceSettings;
-import io.coxswain.operator.storeclient.Tuning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +80,11 @@ final class StoreMember {
     return home.world.now - heardAt <= RaftGroup.HEALTH_LAG_SECONDS;
   }
 
+  Answer<SpaceSettings> configure(SpaceSettings settings) {
+    space = settings;
+    return new Answer.Answered<>(settings);
+  }
+
   MemberReport.Listed listed() {
     return new MemberReport.Listed(id, name, List.of(url), learner, site);
   }
@@ -91,22 +96,13 @@ final class StoreMember {
         group.id,
         id,
         pod.orElseThrow().name,
-        SiteOperator.SETTINGS.storeVersion(),
+        home.cluster.settings.storeVersion(),
         new MemberReport.FeatureLevel(2, 2),
         raft(followers),
         peers.stream().map(this::link).toList(),
         MILLI,
         MILLI,
-        Optional.of(
-            new Tuning(
-                group.policy,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                true)),
+        Optional.of(group.tuning.of(List.of())),
         new MemberReport.TimingInForce(
             1,
             100 * MILLI,

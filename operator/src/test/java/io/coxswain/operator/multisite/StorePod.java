@@ -1,6 +1,7 @@
 package io.coxswain.operator.multisite;
 
 import io.coxswain.api.site.Site;
+import io.coxswain.operator.view.ContainerMark;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
@@ -8,6 +9,7 @@ import io.coxswain.operator.view.TemplateMark;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,7 +27,7 @@ final class StorePod {
   final ModelSite site;
   final String name;
   final String uid;
-  final StoreVolume volume;
+  private final String volumeUid;
 
   /// The kubelet's copy of the peer Secret.
   SecretView mounted;
@@ -43,14 +45,15 @@ final class StorePod {
   private int restarts;
   private Optional<String> lastError = Optional.empty();
 
-  StorePod(ModelSite site, StoreVolume volume, TemplateMark template, List<String> flags) {
+  StorePod(ModelSite site, String name) {
     this.site = site;
     this.world = site.world;
-    this.name = volume.pod;
+    this.name = name;
     this.uid = "pod-" + world.nextId();
-    this.volume = volume;
-    this.template = template;
-    this.flags = flags;
+    this.volumeUid = site.cluster.disks.of(name).orElseThrow().uid();
+    this.template = site.cluster.setTemplate;
+    var set = Objects.requireNonNull(site.cluster.statefulSet);
+    this.flags = ContainerMark.container(set).orElseThrow().getArgs();
     this.mounted = site.kubernetes.peerSecret();
     this.mountedAt = world.now;
     this.startsAt = world.now + site.kubernetes.startSeconds;
@@ -58,11 +61,11 @@ final class StorePod {
 
   /// The member, if it is running.
   Optional<StoreMember> process() {
-    return volume.data.filter(member -> member.pod.equals(Optional.of(this)));
+    return data().filter(member -> member.pod.equals(Optional.of(this)));
   }
 
   StoreMember member() {
-    return volume.data.orElseThrow();
+    return data().orElseThrow();
   }
 
   String flag(String prefix) {
@@ -119,7 +122,7 @@ final class StorePod {
   void loseData() {
     world.invariants.failure(name + " loses its data");
     exit("exit code 1");
-    volume.data = Optional.empty();
+    site.kubernetes.data.remove(volumeUid);
   }
 
   void tick() {
@@ -154,7 +157,7 @@ final class StorePod {
   }
 
   private void start() {
-    if (volume.data.isEmpty()) {
+    if (data().isEmpty()) {
       startEmpty();
       return;
     }
@@ -174,7 +177,7 @@ final class StorePod {
   private void startEmpty() {
     Map<String, String> initial = pairs("initial-cluster");
     Optional<RaftGroup> group =
-        "new".equals(site.kubernetes.membersConfig.get("initial-cluster-state"))
+        "new".equals(site.cluster.membersConfig.get("initial-cluster-state"))
             ? Optional.of(bootstrap(initial.values()))
             : initial.values().stream()
                 .flatMap(url -> world.network.dial(this, url).stream())
@@ -203,14 +206,14 @@ final class StorePod {
   }
 
   private void run(StoreMember member) {
-    volume.data = Optional.of(member);
+    site.kubernetes.data.put(volumeUid, member);
     member.pod = Optional.of(this);
     member.bootId = world.nextId();
   }
 
   private Map<String, String> pairs(String key) {
     Map<String, String> pairs = new TreeMap<>();
-    Stream.of(site.kubernetes.membersConfig.getOrDefault(key, "").split(",", -1))
+    Stream.of(site.cluster.membersConfig.getOrDefault(key, "").split(",", -1))
         .filter(pair -> !pair.isEmpty())
         .map(pair -> pair.split("=", 2))
         .forEach(pair -> pairs.put(pair[0], pair[1]));
@@ -233,5 +236,9 @@ final class StorePod {
         restarts,
         lastError,
         template);
+  }
+
+  private Optional<StoreMember> data() {
+    return Optional.ofNullable(site.kubernetes.data.get(volumeUid));
   }
 }

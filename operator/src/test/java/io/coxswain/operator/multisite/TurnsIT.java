@@ -59,13 +59,13 @@ public class TurnsIT {
   @Test
   void aTurnOutlastsItsOpenBudgetAndTheLastEviction() {
     openBudget(east);
-    east.kubernetes.rejectsBudget = true;
+    east.cluster.refusedKinds.add("PodDisruptionBudget");
     east.pod(0).cordoned = false;
     west.pod(0).cordoned = true;
     world.run(150);
 
     assertThat(east.kubernetes.evict(east.pod(0))).isTrue();
-    east.kubernetes.rejectsBudget = false;
+    east.cluster.refusedKinds.clear();
     east.kubernetes.startSeconds = 20;
     world.await("west is evicted", () -> west.kubernetes.evict(west.pod(0)));
 
@@ -115,7 +115,8 @@ public class TurnsIT {
   private void openBudget(ModelSite site) {
     world.store().elect(world.site("north").pod(0).member());
     site.pod(0).cordoned = true;
-    world.await("the budget is open", () -> site.kubernetes.minAvailable().equals(Optional.of(0)));
+    world.await(
+        "the budget is open", () -> site.cluster.observedMinAvailable().equals(Optional.of(0)));
   }
 
   @Test
@@ -147,7 +148,7 @@ public class TurnsIT {
 
   @Test
   void aTaskEndsTheTurnOfAnOperatorThatIsDown() {
-    assertThat(east.tasks.run("endTurn: {site: 'west'}"))
+    assertThat(east.runTask("endTurn: {site: 'west'}"))
         .isEqualTo("REJECTED: site west does not have the turn");
     west.roll();
     world.await("west has the turn", west::hasOpenTurn);
@@ -158,7 +159,7 @@ public class TurnsIT {
     assertThat(east.condition("Progressing")).contains("WaitingForTurn", "the turn of site west");
     assertThat(pod.isTerminating()).isFalse();
 
-    assertThat(east.tasks.run("endTurn: {site: 'west'}")).startsWith("SUCCEEDED");
+    assertThat(east.runTask("endTurn: {site: 'west'}")).startsWith("SUCCEEDED");
     world.await("east has restarted", pod::isGone);
     west.operator.start();
     world.settle();
@@ -170,12 +171,12 @@ public class TurnsIT {
     west.roll();
     world.await("west has the turn", west::hasOpenTurn);
     west.operator.stop();
-    east.tasks.create("restart: {}");
+    east.createTask("restart: {}");
     east.await("Progressing", "WaitingForTurn");
 
     world.destroy(west);
     world.run(10);
-    assertThat(east.tasks.run(remedy + ": {site: 'west'}, deadlineSeconds: 60"))
+    assertThat(east.runTask(remedy + ": {site: 'west'}, deadlineSeconds: 60"))
         .startsWith("SUCCEEDED");
   }
 }

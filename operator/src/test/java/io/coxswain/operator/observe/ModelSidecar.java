@@ -45,17 +45,10 @@ public enum ModelSidecar {
                 proxy,
                 status(OwnContainer.STORE, alone.running(), alone.restarts(), alone.lastError())));
     PodView read = Views.of(pod);
-    return new PodView(
-        alone.name(),
-        alone.uid(),
-        alone.node(),
-        alone.address(),
-        read.running(),
-        alone.ready(),
-        alone.deleting(),
-        read.restarts(),
-        read.lastError(),
-        alone.template());
+    return alone
+        .withRunning(read.running())
+        .withRestarts(read.restarts())
+        .withLastError(read.lastError());
   }
 
   private static ContainerStatus status(

@@ -111,17 +111,14 @@ class ForecastTest {
 
   private List<String> done() {
     List<String> acts = new ArrayList<>();
-    for (int i = 0; i < PASSES; i++) {
-      if (world.pass() instanceof Decision.Act act) {
-        switch (act.step()) {
-          case Step.EvictPod evict -> acts.add("RESTART " + evict.pod().name());
-          case Step.AddLearner add -> acts.add("ADD " + add.pod());
-          case Step.RemoveMember remove -> acts.add("REMOVE " + remove.pod());
-          case Step.GrowVolume grow -> acts.add("GROW_VOLUME " + grow.volume().pod());
-          default -> {}
-        }
+    for (Decision.Act act : world.reconcile(PASSES)) {
+      switch (act.step()) {
+        case Step.EvictPod evict -> acts.add("RESTART " + evict.pod().name());
+        case Step.AddLearner add -> acts.add("ADD " + add.pod());
+        case Step.RemoveMember remove -> acts.add("REMOVE " + remove.pod());
+        case Step.GrowVolume grow -> acts.add("GROW_VOLUME " + grow.volume().pod());
+        default -> {}
       }
-      world.breathe();
     }
     assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
     return acts;

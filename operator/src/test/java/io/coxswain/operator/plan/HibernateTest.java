@@ -14,15 +14,6 @@ class HibernateTest {
   private final ModelCluster cluster = ModelCluster.atRest(3);
   private final ModelWorld world = new ModelWorld(cluster);
 
-  private Decision passes(int count) {
-    Decision last = world.decide();
-    for (int i = 0; i < count; i++) {
-      world.breathe();
-      last = world.pass();
-    }
-    return last;
-  }
-
   private List<MemberId> ids() {
     return cluster.members.stream().map(member -> member.id).toList();
   }
@@ -31,7 +22,8 @@ class HibernateTest {
   void allMembersStopAndWakeAsTheyWere() {
     List<MemberId> before = ids();
     cluster.replicas = 0;
-    Decision asleep = passes(10);
+    world.run(10);
+    Decision asleep = world.decide();
     assertThat(asleep.why()).isEqualTo(Reason.HIBERNATING);
     assertThat(asleep.text()).contains("to resume, run kubectl scale stc config --replicas=3");
     assertThat(cluster.pods).isEmpty();

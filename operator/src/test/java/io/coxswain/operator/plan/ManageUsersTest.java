@@ -170,10 +170,7 @@ class ManageUsersTest {
             Optional.empty(),
             List.of()));
     cluster.auth = new AuthSpec(null, List.of(ModelUsers.APP, ModelUsers.HUMAN));
-    for (int i = 0; i < PASSES_MAX; i++) {
-      world.pass();
-      world.breathe();
-    }
+    world.reconcile(PASSES_MAX);
     assertThat(secret("config-user-ann")).isEqualTo(strange);
     assertThat(secret("config-user-app").keyed()).isPresent();
     assertThat(world.decide().text()).contains("config-user-ann");

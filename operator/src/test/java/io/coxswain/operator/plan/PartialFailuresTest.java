@@ -10,6 +10,7 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,11 +70,7 @@ class PartialFailuresTest {
 
   private String condition(String type) {
     var _ = world.pass();
-    return Objects.requireNonNull(world.cluster.status.conditions()).stream()
-        .filter(one -> one.type().equals(type))
-        .map(one -> "%s %s: %s".formatted(one.status(), one.reason(), one.message()))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.conditionText(world.cluster.status, type);
   }
 
   private int minAvailable() {

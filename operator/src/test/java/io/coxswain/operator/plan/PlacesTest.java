@@ -49,14 +49,7 @@ class PlacesTest {
   }
 
   private List<String> acts(int passes) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < passes; i++) {
-      world.breathe();
-      if (world.pass() instanceof Decision.Act act) {
-        acts.add(act.text());
-      }
-    }
-    return acts;
+    return world.run(passes).stream().map(Decision::text).toList();
   }
 
   private ModelMember leader() {

@@ -13,6 +13,7 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.storeclient.Tuning;
@@ -55,8 +56,7 @@ class PlannerTest {
     world.pass();
     cluster.replicas = 5;
     assertThat(step(world)).as("as many as were latched").isEqualTo(new Step.CreateStatefulSet(3));
-    world.pass();
-    world.breathe();
+    world.reconcile(1);
     cluster.require("config-2").started = false;
     world.pass();
     assertThat(world.decide().why()).isEqualTo(Reason.BOOTSTRAPPING);
@@ -261,8 +261,7 @@ class PlannerTest {
 
     cluster.unschedulable.clear();
     for (int i = 0; i < 1000 && cluster.members.size() < 5; i++) {
-      world.pass();
-      world.breathe();
+      world.reconcile(1);
       cluster.advance(9000);
     }
     assertThat(world.settle()).isTrue();
@@ -279,10 +278,7 @@ class PlannerTest {
       world.pass();
     }
     cluster.require("config-1").up = false;
-    for (int i = 0; i < 10; i++) {
-      world.breathe();
-      world.pass();
-    }
+    world.run(10);
     assertThat(cluster.require("config-3").learner).isTrue();
     assertThat(world.decide().why()).isEqualTo(Reason.WAITING_FOR_HEALTH);
   }
@@ -315,19 +311,12 @@ class PlannerTest {
             Step.ResizeStatefulSet.class, resize -> assertThat(resize.replicas()).isEqualTo(3));
   }
 
-  private static void pass(ModelWorld world, int times) {
-    for (int i = 0; i < times; i++) {
-      world.breathe();
-      world.pass();
-    }
-  }
-
   @Test
   void aVoterElsewhereCountsAndIsNamed() {
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelWorld world = new ModelWorld(cluster);
     ModelMember stranger = cluster.addElsewhere();
-    pass(world, 3);
+    world.run(3);
     assertThat(cluster.minAvailable).as("a quorum of four").isEqualTo(3);
     assertThat(degraded(cluster))
         .isEqualTo(
@@ -336,7 +325,7 @@ class PlannerTest {
 
     stranger.up = false;
     cluster.replicas = 5;
-    pass(world, 3);
+    world.run(3);
     assertThat(degraded(cluster))
         .startsWith("BelowQuorumMargin: 3 of 4 voters")
         .contains("10.0.0.9");
@@ -345,11 +334,8 @@ class PlannerTest {
   }
 
   private static String degraded(ModelCluster cluster) {
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals("Degraded"))
-        .map(condition -> condition.reason() + ": " + condition.message())
-        .findFirst()
-        .orElseThrow();
+    var degraded = ModelViews.condition(cluster.status, "Degraded");
+    return degraded.reason() + ": " + degraded.message();
   }
 
   @Test
@@ -357,7 +343,7 @@ class PlannerTest {
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelWorld world = new ModelWorld(cluster);
     cluster.removeByHand("config-1");
-    pass(world, 20);
+    world.run(20);
     assertThat(world.decide().text())
         .contains(
             "kubectl -n demo delete pvc data-config-1 --wait=false && kubectl -n demo delete pod"
@@ -373,7 +359,7 @@ class PlannerTest {
     ModelWorld world = new ModelWorld(cluster);
     VolumeView kept = cluster.volumes.get("data-config-2");
     cluster.removeByHand("config-2");
-    pass(world, 30);
+    world.run(30);
     assertThat(cluster.volumes).containsEntry("data-config-2", kept);
     assertThat(world.decide())
         .isInstanceOfSatisfying(
@@ -475,7 +461,7 @@ class PlannerTest {
   }
 
   private static String words(Step step) {
-    String name = step.getClass().getSimpleName();
+    String name = step.label();
     return switch (step) {
       case Step.AddLearner add -> name + " " + add.pod();
       case Step.Promote promote -> name + " " + promote.pod();

@@ -87,7 +87,7 @@ class RefusedStepsStarveNobodyIT {
     cluster.storage = "2Gi";
     cluster.timing = fixed();
     ModelWorld world = new ModelWorld(cluster);
-    passes(world);
+    world.run(PASSES);
     assertThat(cluster.healthyVoters()).isGreaterThanOrEqualTo(5);
     assertThat(grown(cluster)).isGreaterThanOrEqualTo(5);
     assertThat(cluster.heartbeatMillis).isEqualTo(50);
@@ -103,7 +103,7 @@ class RefusedStepsStarveNobodyIT {
     ModelCluster cluster = ModelCluster.applied(3);
     cluster.refusedKinds.add("PodDisruptionBudget");
     ModelWorld world = new ModelWorld(cluster);
-    passes(world);
+    world.run(PASSES);
     assertThat(cluster.healthyVoters()).isEqualTo(3);
     assertThat(world.pass().why()).isEqualTo(Reason.OBJECTS_REFUSED);
   }
@@ -135,17 +135,10 @@ class RefusedStepsStarveNobodyIT {
     cluster.replicas = to;
     cluster.storage = "2Gi";
     cluster.timing = fixed();
-    passes(world);
+    world.run(PASSES);
     assertThat(world.acts.crimes()).isEmpty();
     assertThat(cluster.setReplicas).isNotEqualTo(Optional.empty());
     return cluster;
-  }
-
-  private static void passes(ModelWorld world) {
-    for (int i = 0; i < PASSES; i++) {
-      world.breathe();
-      world.pass();
-    }
   }
 
   private static TimingSpec fixed() {

@@ -6,7 +6,6 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,13 +64,6 @@ class RestartBootstrapTest {
 
   /// The steps of the next passes.
   private static List<String> acts(ModelWorld world) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      if (world.pass() instanceof Decision.Act(var step, var _, var _)) {
-        acts.add(step.getClass().getSimpleName());
-      }
-      world.breathe();
-    }
-    return acts;
+    return world.reconcile(20).stream().map(act -> act.step().label()).toList();
   }
 }

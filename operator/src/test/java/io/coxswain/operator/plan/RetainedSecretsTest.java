@@ -12,7 +12,6 @@ import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.resource.DesiredObjects;
-import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.SecretView;
@@ -52,7 +51,7 @@ class RetainedSecretsTest {
   }
 
   private List<ObjectMeta> appliedSecrets() {
-    cluster.memory = ClusterMemory.EMPTY;
+    cluster.restartOperator();
     return DesiredObjects.of(ModelViews.of(cluster), ModelWorld.SETTINGS).apply().stream()
         .filter(Secret.class::isInstance)
         .map(HasMetadata::getMetadata)
@@ -87,8 +86,7 @@ class RetainedSecretsTest {
     cluster.adoptExisting = true;
     Set<ModelPod> pods = new HashSet<>();
     for (int i = 0; i < 60; i++) {
-      world.pass();
-      world.breathe();
+      world.reconcile(1);
       pods.addAll(cluster.pods.values());
     }
     assertThat(pods).hasSize(3).allMatch(pod -> pod.template().transport() == Transport.TLS);

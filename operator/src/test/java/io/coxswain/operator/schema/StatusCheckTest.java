@@ -31,8 +31,7 @@ class StatusCheckTest {
     cluster.unschedulable.add("config-3");
     boolean failed = false;
     for (int i = 0; i < 2000 && !failed; i++) {
-      world.breathe();
-      world.pass();
+      world.run(1);
       assertThat(read(JSON.valueToTree(cluster.status))).isEqualTo(cluster.status);
       OperationStatus operation = cluster.status.operation();
       failed = operation != null && operation.failedJoins() != null;

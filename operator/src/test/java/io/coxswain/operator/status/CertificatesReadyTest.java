@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class CertificatesReadyTest {
@@ -20,11 +20,7 @@ class CertificatesReadyTest {
     for (int pass = 0; pass < 3; pass++) {
       assertThat(world.settle()).isTrue();
     }
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals("CertificatesReady"))
-        .findFirst()
-        .orElseThrow()
-        .message();
+    return ModelViews.condition(cluster.status, "CertificatesReady").message();
   }
 
   /// Whoever wants to close the port to them has to know.
@@ -54,9 +50,6 @@ class CertificatesReadyTest {
   private Condition after(Duration time) {
     cluster.advance(time.toMillis());
     new ModelWorld(cluster).pass();
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals("CertificatesReady"))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.condition(cluster.status, "CertificatesReady");
   }
 }

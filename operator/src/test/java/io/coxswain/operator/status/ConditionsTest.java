@@ -1,10 +1,10 @@
 package io.coxswain.operator.status;
 
+import static io.coxswain.operator.model.ModelViews.condition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.coxswain.crd.v1alpha1.Condition;
-import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
@@ -404,13 +404,6 @@ class ConditionsTest {
       String reason,
       String message) {
     return arguments(name, change, type, status, reason, message);
-  }
-
-  private static Condition condition(StoreClusterStatus status, String type) {
-    return Optional.ofNullable(status.conditions()).orElseThrow().stream()
-        .filter(condition -> condition.type().equals(type))
-        .findFirst()
-        .orElseThrow();
   }
 
   private static void down(ModelCluster cluster, int ordinal) {

@@ -73,10 +73,7 @@ class GitOpsStatesTest {
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelWorld world = new ModelWorld(cluster);
     change.accept(cluster);
-    for (int i = 0; i < seconds; i++) {
-      world.breathe();
-      world.pass();
-    }
+    world.run(seconds);
     return cluster;
   }
 

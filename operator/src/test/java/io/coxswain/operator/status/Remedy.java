@@ -3,10 +3,10 @@ package io.coxswain.operator.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
@@ -105,18 +105,11 @@ record Remedy(String title, JsonNode spec, String message) {
     ModelCluster cluster = ModelCluster.atRest(3);
     change.accept(cluster);
     ModelWorld world = new ModelWorld(cluster);
-    for (int i = 0; i < 3; i++) {
-      world.breathe();
-      world.pass();
-    }
+    world.run(3);
     return new Remedy(
         title,
         YAML.convertValue(cluster.spec(), JsonNode.class),
-        Objects.requireNonNull(cluster.status.conditions()).stream()
-            .filter(condition -> condition.type().equals(type))
-            .map(Condition::message)
-            .findFirst()
-            .orElseThrow());
+        ModelViews.condition(cluster.status, type).message());
   }
 
   private static void fill(

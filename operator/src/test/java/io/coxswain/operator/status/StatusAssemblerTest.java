@@ -11,6 +11,7 @@ import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.Tuning;
 import java.time.Duration;
@@ -86,8 +87,7 @@ class StatusAssemblerTest {
     assertThat(operation().member()).isEqualTo("config-2");
     String startedAt = operation().startedAt();
     world.pass();
-    world.breathe();
-    world.pass();
+    world.run(1);
     assertThat(operation().step()).isEqualTo("DeletePod");
     assertThat(operation().startedAt()).isEqualTo(startedAt);
     assertThat(world.settle()).isTrue();
@@ -181,9 +181,6 @@ class StatusAssemblerTest {
   }
 
   private Condition condition(String type) {
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals(type))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.condition(cluster.status, type);
   }
 }

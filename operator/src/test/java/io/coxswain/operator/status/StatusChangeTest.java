@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,7 +82,8 @@ class StatusChangeTest {
 
   private StatusChange next() {
     StoreClusterStatus before = cluster.status;
-    world.pass();
+    cluster.status =
+        StatusAssembler.assemble(ModelViews.of(cluster), world.decide(), new Outcome.Idle());
     return StatusChange.between(before, cluster.status);
   }
 }

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,10 +25,7 @@ class SummaryTest {
   private ModelWorld world = new ModelWorld(cluster);
 
   private Condition condition(String type) {
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals(type))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.condition(cluster.status, type);
   }
 
   /// The one of the three that is true, with its reason.
@@ -47,8 +43,7 @@ class SummaryTest {
   private Set<String> run(int seconds) {
     Set<String> seen = new LinkedHashSet<>();
     for (int i = 0; i < seconds; i++) {
-      world.breathe();
-      world.pass();
+      world.run(1);
       seen.add(summary());
     }
     return seen;

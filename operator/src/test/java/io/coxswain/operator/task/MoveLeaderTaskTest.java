@@ -27,17 +27,6 @@ class MoveLeaderTaskTest {
     return StoreTaskSpec.moveLeader("config", pod).withDeadlineSeconds(60);
   }
 
-  private void passes(int count) {
-    passes(count, ModelWire.sound());
-  }
-
-  private void passes(int count, ModelWire wire) {
-    for (int i = 0; i < count; i++) {
-      world.pass(wire);
-      world.breathe();
-    }
-  }
-
   private StoreTaskStatus status(String task) {
     return cluster.tasks.all.stream()
         .filter(found -> found.name().equals(task))
@@ -61,7 +50,7 @@ class MoveLeaderTaskTest {
     world.pass();
     assertThat(status("move").phase()).isEqualTo(Phase.RUNNING);
     assertThat(leader()).as("nothing is done before the status says so").isEqualTo("config-0");
-    passes(3);
+    world.reconcile(3);
     assertThat(leader()).isEqualTo("config-2");
     ends("move", Phase.SUCCEEDED, "config-2 is the leader");
     assertThat(status("move").act()).isEqualTo("moveLeader config-2");
@@ -76,7 +65,7 @@ class MoveLeaderTaskTest {
   void whoeverHasMostOfTheLogTakesOverIfNobodyIsNamed() {
     cluster.tasks.ask("move", moveTo(null));
     cluster.require("config-1").matchIndex = cluster.lastIndex - 100;
-    passes(3);
+    world.reconcile(3);
     assertThat(leader()).isEqualTo("config-2");
     ends("move", Phase.SUCCEEDED, "config-2 is the leader");
   }
@@ -93,10 +82,7 @@ class MoveLeaderTaskTest {
               ModelWorld itsWorld = new ModelWorld(another);
               another.tasks.ask("move", moveTo("config-1"));
               long term = another.term;
-              for (int i = 0; i < 20; i++) {
-                itsWorld.pass(wire);
-                itsWorld.breathe();
-              }
+              itsWorld.reconcile(20, wire);
               assertThat(another.term).as("%s", wire).isEqualTo(term + 1);
               assertThat(another.tasks.all.getFirst().status().phase()).isEqualTo(Phase.SUCCEEDED);
             });
@@ -109,7 +95,7 @@ class MoveLeaderTaskTest {
     world.pass();
     cluster.leader = Optional.of(cluster.require("config-1").id);
     cluster.term++;
-    passes(5);
+    world.reconcile(5);
     assertThat(leader()).isEqualTo("config-1");
     ends("move", Phase.FAILED, "config-1 was elected in the meantime", "create a new StoreTask");
   }
@@ -119,12 +105,12 @@ class MoveLeaderTaskTest {
     cluster.tasks.ask("typo", moveTo("config-7"));
     cluster.tasks.ask("done", moveTo("config-0"));
     cluster.require("config-2").unfit = true;
-    passes(1);
+    world.reconcile(1);
     ends("typo", Phase.REJECTED, "config-7 is not a member", "config-0, config-1, config-2");
     ends("done", Phase.SUCCEEDED, "config-0 is already the leader");
-    passes(100);
+    world.reconcile(100);
     cluster.tasks.ask("slow", moveTo("config-2"));
-    passes(5);
+    world.reconcile(5);
     ends("slow", Phase.REJECTED, "marks config-2 as ineligible", "status.timing");
     ModelCluster single = ModelCluster.atRest(1);
     single.tasks.ask("alone", moveTo(null));
@@ -137,16 +123,16 @@ class MoveLeaderTaskTest {
     cluster.tasks.ask("first", moveTo("config-1"));
     cluster.tasks.ask("second", moveTo("config-1"));
     cluster.paused = true;
-    passes(2);
+    world.reconcile(2);
     ends("first", Phase.WAITING, "spec.paused is true");
     ends("second", Phase.WAITING, "waiting for StoreTask first to finish");
     cluster.paused = false;
     cluster.require("config-1").up = false;
-    passes(2);
+    world.reconcile(2);
     ends("first", Phase.WAITING, "waiting for config-1 to be a healthy voter");
     cluster.advance(60_000);
     cluster.require("config-1").up = true;
-    passes(10);
+    world.reconcile(10);
     ends("first", Phase.REJECTED, "did not start within 60 s", "waiting for config-1 to be");
     ends("second", Phase.REJECTED, "did not start within 60 s");
     assertThat(leader()).isEqualTo("config-0");
@@ -157,7 +143,7 @@ class MoveLeaderTaskTest {
     cluster.require("config-1").up = false;
     cluster.tasks.ask("first", moveTo("config-1"));
     cluster.tasks.ask("second", moveTo("config-2"));
-    passes(3);
+    world.reconcile(3);
     ends("first", Phase.WAITING, "waiting for config-1 to be a healthy voter");
     ends("second", Phase.SUCCEEDED, "config-2 is the leader");
   }
@@ -167,11 +153,11 @@ class MoveLeaderTaskTest {
     cluster.tasks.ask("move", moveTo("config-1"));
     world.pass();
     cluster.paused = true;
-    passes(2);
+    world.reconcile(2);
     ends("move", Phase.RUNNING, "spec.paused is true");
     cluster.advance(60_000);
     cluster.paused = false;
-    passes(10);
+    world.reconcile(10);
     ends("move", Phase.FAILED, "did not finish within 60 s");
     assertThat(leader()).isEqualTo("config-0");
   }

@@ -6,7 +6,6 @@ import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
-import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
@@ -45,14 +44,7 @@ class RecoverQuorumTaskTest {
   }
 
   private static List<String> acts(ModelWorld world, int passes, ModelWire wire) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < passes; i++) {
-      world.breathe();
-      if (world.pass(wire) instanceof Decision.Act act) {
-        acts.add(act.step().getClass().getSimpleName());
-      }
-    }
-    return acts;
+    return world.run(passes, wire).stream().map(act -> act.step().label()).toList();
   }
 
   private List<String> acts(int passes) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
-import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
 import io.coxswain.operator.model.ModelWire;
@@ -13,7 +12,6 @@ import io.coxswain.operator.model.ModelWire.Break;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.VolumeView;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -40,14 +38,7 @@ class ReplaceMemberTaskTest {
   }
 
   private static List<String> acts(ModelWorld world, int passes) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < passes; i++) {
-      if (world.pass() instanceof Decision.Act act) {
-        acts.add(act.step().getClass().getSimpleName());
-      }
-      world.breathe();
-    }
-    return acts;
+    return world.reconcile(passes).stream().map(act -> act.step().label()).toList();
   }
 
   private static StoreTaskStatus status(ModelCluster cluster) {
@@ -143,8 +134,7 @@ class ReplaceMemberTaskTest {
               another.tasks.ask("replace", replace("config-1"));
               Set<MemberId> seen = new HashSet<>();
               for (int i = 0; i < 100; i++) {
-                itsWorld.pass(wire);
-                itsWorld.breathe();
+                itsWorld.reconcile(1, wire);
                 another.members.stream().map((ModelMember member) -> member.id).forEach(seen::add);
               }
               assertThat(seen).as("%s", wire).hasSize(4);

@@ -6,7 +6,6 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
-import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
 import io.coxswain.operator.model.ModelWire;
@@ -37,14 +36,7 @@ class RestartTaskTest {
   }
 
   private List<String> acts(int passes) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < passes; i++) {
-      if (world.pass() instanceof Decision.Act act) {
-        acts.add(act.step().key());
-      }
-      world.breathe();
-    }
-    return acts;
+    return world.reconcile(passes).stream().map(act -> act.step().key()).toList();
   }
 
   private StoreTaskStatus status() {
@@ -116,8 +108,7 @@ class RestartTaskTest {
               another.tasks.ask("restart", restart(List.of("config-1", "config-2")));
               Map<String, List<ModelPod>> seen = new HashMap<>();
               for (int i = 0; i < 80; i++) {
-                itsWorld.pass(wire);
-                itsWorld.breathe();
+                itsWorld.reconcile(1, wire);
                 another.pods.forEach((name, pod) -> {
                   List<ModelPod> pods = seen.computeIfAbsent(name, _ -> new ArrayList<>());
                   if (!pods.contains(pod)) {

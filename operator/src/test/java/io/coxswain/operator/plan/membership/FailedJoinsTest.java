@@ -44,8 +44,7 @@ class FailedJoinsTest {
   void aMemberThatHasWrittenButNeverJoined() {
     cluster.replicas = 5;
     while (cluster.setReplicas.equals(Optional.of(3))) {
-      world.breathe();
-      world.pass();
+      world.run(1);
     }
     cluster.voters().stream().skip(1).forEach(voter -> voter.up = false);
     world.breathe();

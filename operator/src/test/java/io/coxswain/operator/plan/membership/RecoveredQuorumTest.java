@@ -18,15 +18,15 @@ class RecoveredQuorumTest {
   void aSurvivorThatStartsIsHeardBeforeTheOthersGetTheirPodsBack() {
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelWorld world = new ModelWorld(cluster);
-    pass(world, 3);
+    world.run(3);
     cluster.setReplicas = Optional.of(1);
     cluster.recovery.by("config-0");
     cluster.require("config-0").up = false;
-    pass(world, 60);
+    world.run(60);
     assertThat(cluster.setReplicas).as("while it starts").isEqualTo(Optional.of(1));
 
     cluster.require("config-0").up = true;
-    pass(world, 3);
+    world.run(3);
     assertThat(cluster.setReplicas).as("when it answers").isEqualTo(Optional.of(1));
     assertThat(world.decide().why()).isEqualTo(Reason.CLUSTER_CHANGED);
   }
@@ -35,10 +35,10 @@ class RecoveredQuorumTest {
   void aMemberThatNeverAnswersDoesNotKeepTheOthersFromTheirPods() {
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelWorld world = new ModelWorld(cluster);
-    pass(world, 3);
+    world.run(3);
     cluster.setReplicas = Optional.of(1);
     cluster.require("config-0").up = false;
-    pass(world, 130);
+    world.run(130);
     assertThat(cluster.setReplicas).isEqualTo(Optional.of(3));
   }
 
@@ -52,10 +52,10 @@ class RecoveredQuorumTest {
     cluster.replicas = 1;
     cluster.storage = "2Gi";
     cluster.leaderConfirmed = false;
-    pass(world, 20);
+    world.run(20);
     assertThat(things(cluster)).as("while its reads are not confirmed").isEqualTo(before);
     cluster.leaderConfirmed = true;
-    pass(world, 20);
+    world.run(20);
     assertThat(things(cluster)).isEqualTo(before);
     assertThat(cluster.status.clusterId()).isEqualTo("c0");
     assertThat(world.decide())
@@ -72,7 +72,7 @@ class RecoveredQuorumTest {
     cluster.replicas = 3;
     cluster.storage = "1Gi";
     cluster.acceptedClusterId = Optional.of("c1");
-    pass(world, 20);
+    world.run(20);
     assertThat(cluster.status.clusterId()).isEqualTo("c1");
     assertThat(cluster.volumes.values())
         .as("the old cluster's data")
@@ -82,13 +82,6 @@ class RecoveredQuorumTest {
     assertThat(world.settle()).isTrue();
     assertThat(cluster.voters()).hasSize(3);
     assertThat(world.acts.crimes()).isEmpty();
-  }
-
-  private static void pass(ModelWorld world, int times) {
-    for (int i = 0; i < times; i++) {
-      world.breathe();
-      world.pass();
-    }
   }
 
   private static String things(ModelCluster cluster) {

@@ -30,12 +30,10 @@ class RemovalWaitsForLinksTest {
 
   private List<String> removed() {
     List<String> pods = new ArrayList<>();
-    for (int i = 0; i < 200; i++) {
-      if (world.pass() instanceof Decision.Act act
-          && act.step() instanceof Step.RemoveMember step) {
+    for (Decision.Act act : world.reconcile(200)) {
+      if (act.step() instanceof Step.RemoveMember step) {
         pods.add(step.pod());
       }
-      world.breathe();
     }
     return pods;
   }

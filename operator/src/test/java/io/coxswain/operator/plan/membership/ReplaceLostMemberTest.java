@@ -3,12 +3,10 @@ package io.coxswain.operator.plan.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.ReplacementStatus;
-import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.storeclient.MemberId;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,14 +25,7 @@ class ReplaceLostMemberTest {
   }
 
   private List<String> acts(int passes) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < passes; i++) {
-      world.breathe();
-      if (world.pass() instanceof Decision.Act act) {
-        acts.add(act.step().getClass().getSimpleName());
-      }
-    }
-    return acts;
+    return world.run(passes).stream().map(act -> act.step().label()).toList();
   }
 
   @ParameterizedTest

@@ -14,7 +14,6 @@ import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.plan.Forecast;
 import io.coxswain.operator.storeclient.MemberId;
-import io.coxswain.operator.view.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,7 +43,7 @@ class RaiseFeatureLevelTest {
     assertThat(soaking.message()).contains("raised to 2 at " + soaking.raiseAt());
 
     scenario.after(DAY.minusMinutes(10));
-    cluster.memory = ClusterMemory.EMPTY;
+    cluster.restartOperator();
     cluster.restart = Optional.of("now");
     assertThat(scenario.world.settle()).isTrue();
     assertThat(scenario.level()).isEqualTo(soaking);

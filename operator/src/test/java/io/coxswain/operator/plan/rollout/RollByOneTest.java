@@ -15,6 +15,7 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
@@ -53,14 +54,7 @@ class RollByOneTest {
 
   /// The acts of so many passes.
   private List<String> acts(int passes) {
-    List<String> acts = new ArrayList<>();
-    for (int i = 0; i < passes; i++) {
-      if (world.pass() instanceof Decision.Act act) {
-        acts.add(nameOf(act.step()));
-      }
-      world.breathe();
-    }
-    return acts;
+    return world.reconcile(passes).stream().map(act -> nameOf(act.step())).toList();
   }
 
   private static String nameOf(Step step) {
@@ -294,7 +288,9 @@ class RollByOneTest {
             ModelWorld.SETTINGS.joinDeadline(),
             ModelWorld.SETTINGS.replacementPause(),
             ModelWorld.SETTINGS.operatorNamespace());
-    ModelWorld upgraded = new ModelWorld(cluster, later);
+    cluster.settings = later;
+    cluster.restartOperator();
+    ModelWorld upgraded = new ModelWorld(cluster);
     assertThat(upgraded.settle()).isTrue();
     // As after a restored backup: the StatefulSet still tells.
     cluster.status = ModelCluster.applied(3).status;
@@ -334,8 +330,7 @@ class RollByOneTest {
     cluster.version = "0.2.0";
     List<String> said = new ArrayList<>();
     for (int i = 0; i < 120; i++) {
-      world.breathe();
-      world.pass();
+      world.run(1);
       boolean done =
           cluster.pods.values().stream().allMatch(pod -> pod.image().endsWith(":0.2.0"))
               && !cluster.podReady.containsValue(false);
@@ -344,16 +339,11 @@ class RollByOneTest {
     assertThat(said).doesNotContain("True before").endsWith("True when done");
 
     cluster.require("config-1").up = false;
-    world.breathe();
-    world.pass();
+    world.run(1);
     assertThat(upToDate(cluster)).as("one that goes down later").isEqualTo("True");
   }
 
   private static String upToDate(ModelCluster cluster) {
-    return Optional.ofNullable(cluster.status.conditions()).orElseThrow().stream()
-        .filter(condition -> condition.type().equals("MembersUpToDate"))
-        .findFirst()
-        .orElseThrow()
-        .status();
+    return ModelViews.condition(cluster.status, "MembersUpToDate").status();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,10 +27,7 @@ public final class UpgradeScenario {
 
   /// Reconciles once a second.
   public void run(int seconds) {
-    for (int second = 0; second < seconds; second++) {
-      world.breathe();
-      world.pass();
-    }
+    world.run(seconds);
   }
 
   /// Skips time, and then reconciles for longer than the members need to count as stable.
@@ -43,9 +41,6 @@ public final class UpgradeScenario {
   }
 
   public Condition condition(String type) {
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals(type))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.condition(cluster.status, type);
   }
 }

@@ -156,9 +156,9 @@ class VersionGuardTest {
 
   @Test
   void aLevelThatThisOperatorDoesNotKnowRulesOutTheRollback() {
-    UpgradeScenario scenario = new UpgradeScenario("0.5.0");
-    scenario.cluster.levels.level = 4;
-    assertThat(responseTo(scenario, "0.4.0")).contains("may not be able to read the data");
+    UpgradeScenario scenario = new UpgradeScenario("0.7.0");
+    assertThat(scenario.cluster.levels.level).isEqualTo(4);
+    assertThat(responseTo(scenario, "0.6.0")).contains("may not be able to read the data");
   }
 
   @Test

@@ -99,10 +99,7 @@ class MigrateVolumesTest {
     ModelCluster cluster = atRest(3);
     cluster.usedBytes = ByteSize.parse("200Mi");
     cluster.storage = "500Mi";
-    for (int i = 0; i < 30; i++) {
-      world().pass();
-      world().breathe();
-    }
+    world().reconcile(30);
     assertThat(world().decide().why()).isEqualTo(Reason.VOLUME_TOO_SMALL);
     assertThat(cluster.volumes.values())
         .hasSize(3)
@@ -120,8 +117,7 @@ class MigrateVolumesTest {
     cluster.replicas = 5;
     List<String> claims = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
-      world().pass();
-      world().breathe();
+      world().reconcile(1);
       Optional.ofNullable(cluster.volumes.get("data-config-3")).ifPresent(v -> claims.add(v.uid()));
     }
     assertThat(new TreeSet<>(claims)).hasSize(1);
@@ -140,10 +136,7 @@ class MigrateVolumesTest {
     cluster.replicas = 3;
     cluster.storageClass = "fast";
     cluster.refuses = Step.AddLearner.class::isInstance;
-    for (int i = 0; i < 40; i++) {
-      world().pass();
-      world().breathe();
-    }
+    world().reconcile(40);
     cluster.refuses = _ -> false;
     assertThat(votersUntilRest()).as("full copies at any time").allMatch(voters -> voters >= 3);
   }
@@ -153,10 +146,7 @@ class MigrateVolumesTest {
   void aStorageClassThatDoesNotExistCostsNothing() {
     ModelCluster cluster = atRest(3);
     cluster.storageClass = ModelCluster.NO_SUCH_CLASS;
-    for (int i = 0; i < 100; i++) {
-      world().pass();
-      world().breathe();
-    }
+    world().reconcile(100);
     assertThat(cluster.voters()).hasSize(3);
     cluster.storageClass = null;
     votersUntilRest();

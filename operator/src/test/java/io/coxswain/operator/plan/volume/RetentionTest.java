@@ -33,8 +33,7 @@ class RetentionTest {
     // It can't be used again: the id of its member is removed for good.
     keeping.replicas = 3;
     while (!(around.decide() instanceof Decision.Blocked)) {
-      around.breathe();
-      around.pass();
+      around.run(1);
     }
     assertThat(around.decide().why()).isEqualTo(Reason.VOLUME_KEPT);
     assertThat(around.decide().text()).contains("delete pvc data-config-1");

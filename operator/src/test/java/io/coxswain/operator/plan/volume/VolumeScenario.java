@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.view.VolumeView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /// A model cluster, at rest by default, for the tests of volumes.
@@ -62,10 +62,7 @@ public final class VolumeScenario {
   }
 
   public Condition condition(String type) {
-    return Objects.requireNonNull(cluster.status.conditions()).stream()
-        .filter(condition -> condition.type().equals(type))
-        .findFirst()
-        .orElseThrow();
+    return ModelViews.condition(cluster.status, type);
   }
 
   VolumeView volume(String pod) {
