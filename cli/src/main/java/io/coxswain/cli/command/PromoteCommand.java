@@ -5,6 +5,8 @@ import io.coxswain.cli.cluster.UserError;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskSpecBuilder;
+import io.coxswain.crd.v1alpha1.StoreTaskSpecPromoteBuilder;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +25,12 @@ final class PromoteCommand extends Subcommand {
       names = "--force",
       description = "Promote without the primary. Its writes that were not replicated are lost.")
   boolean force;
+
+  @Option(
+      names = "--accept-differences",
+      description =
+          "Switch over although this cluster's spec differs from the primary's users or limits.")
+  boolean acceptDifferences;
 
   @Mixin Consent consent = new Consent();
   @Mixin Requests requests = new Requests();
@@ -45,9 +53,19 @@ final class PromoteCommand extends Subcommand {
           cluster,
           terminal(),
           "promote",
-          StoreTaskSpec.promote(cluster.names().name(), force ? true : null));
+          StoreTaskSpecBuilder.builder()
+              .cluster(cluster.names().name())
+              .promote(operation())
+              .build());
     }
     return 0;
+  }
+
+  private StoreTaskSpec.Promote operation() {
+    return StoreTaskSpecPromoteBuilder.builder()
+        .force(force ? true : null)
+        .acceptDifferences(acceptDifferences ? true : null)
+        .build();
   }
 
   private String warning(String title, @Nullable StandbyStatus status) {

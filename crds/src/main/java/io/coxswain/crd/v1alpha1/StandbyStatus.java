@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one cluster in a primary and standby pair.
@@ -19,8 +20,21 @@ public record StandbyStatus(
     @JsonPropertyDescription(
             "In a standby, a forced promotion would lose at most the writes of this many seconds."
                 + " Absent if unknown. It is updated less often than the metric.")
-        @Nullable Long lagSeconds)
+        @Nullable Long lagSeconds,
+    @JsonPropertyDescription(
+            "The users that spec.auth has listed since this cluster became the primary. The"
+                + " operator deletes no others.")
+        @Nullable List<String> declaredUsers)
     implements StandbyStatusBuilder.With {
+
+  /// A status without users.
+  ///
+  /// @deprecated Use [StandbyStatusBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public StandbyStatus(@Nullable Role role, @Nullable Long lagSeconds) {
+    this(role, lagSeconds, null);
+  }
 
   /// The current role of a cluster.
   public enum Role {

@@ -6,7 +6,6 @@ import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Derives the state of a cluster in a primary-standby pair. Its role is replicated state in the
 /// store, and is never derived from the spec.
@@ -51,23 +50,5 @@ public final class Standbys {
     return message
         .replace("--remote-endpoints", "spec.standby.remoteEndpoints")
         .replace("--storage", "spec.standby.remoteBackups");
-  }
-
-  /// Null only once the replicator's objects are gone, because the operator reads them only while the spec or the status has a standby.
-  public static @Nullable StandbyStatus status(ClusterView view) {
-    String name = AuxiliaryPod.REPLICATOR.objectName(view.names());
-    if (view.spec().standby() == null
-        && view.unreadable().keySet().stream().noneMatch(key -> key.name().equals(name))
-        && view.objects().stream()
-            .noneMatch(found -> found.name().equals(name) && view.owns(found))) {
-      return null;
-    }
-    Role role = role(view).orElse(null);
-    return new StandbyStatus(
-        role,
-        report(view)
-            .filter(report -> role == Role.STANDBY && report.getCaughtUp())
-            .map(report -> (long) Math.ceil(report.getLagSeconds()))
-            .orElse(null));
   }
 }

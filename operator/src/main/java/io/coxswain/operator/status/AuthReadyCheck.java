@@ -5,6 +5,7 @@ import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.AuthState;
+import io.coxswain.operator.user.InheritedUsers;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.user.UserPlan.Task;
 import io.coxswain.operator.view.ClusterView;
@@ -47,13 +48,14 @@ final class AuthReadyCheck implements ConditionCheck {
               "spec.auth is not set: every client that can connect can read and write all keys");
     }
     return store
-        .map(seen -> checkUsers(auth, seen, UserPlan.of(view, seen)))
+        .map(seen -> checkUsers(view, auth, seen))
         .orElseGet(() ->
             Finding.no(
                 Reason.USERS_PENDING, "the users are unknown because no leader has reported them"));
   }
 
-  private static Finding checkUsers(AuthSpec auth, AuthState store, UserPlan plan) {
+  private static Finding checkUsers(ClusterView view, AuthSpec auth, AuthState store) {
+    UserPlan plan = UserPlan.of(view, store);
     if (!plan.taken().isEmpty()) {
       return Finding.no(
           Reason.USER_EXISTS,
@@ -65,6 +67,13 @@ final class AuthReadyCheck implements ConditionCheck {
             .collect(Collectors.joining("; "));
     if (!open.isEmpty()) {
       return Finding.no(Reason.USERS_PENDING, "pending: " + open);
+    }
+    List<String> inherited = InheritedUsers.of(view, store);
+    if (store.summary().enabled() && !inherited.isEmpty()) {
+      return Finding.yes(
+          Reason.USERS_INHERITED,
+          "these users come from the other cluster of the pair, and are kept although spec.auth.users lacks them: %s. List them there; removing one from the list then deletes it"
+              .formatted(String.join(", ", inherited)));
     }
     String users =
         "users other than root: %d".formatted(auth.wantedUsers().size() - 1)

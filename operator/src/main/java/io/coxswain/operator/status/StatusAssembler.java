@@ -6,7 +6,6 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
-import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
@@ -79,7 +78,7 @@ public final class StatusAssembler {
                 ? restore
                 : before.restore())
         .imported(Imports.status(view))
-        .standby(Standbys.status(view))
+        .standby(StandbyStatuses.of(view))
         .sites(SitesStatuses.of(view))
         .build();
   }

@@ -90,7 +90,7 @@ public enum StatusChange {
   }
 
   private static StandbyStatus withoutNumbers(StandbyStatus status) {
-    return new StandbyStatus(status.role(), status.lagSeconds() == null ? null : 0L);
+    return status.withLagSeconds(status.lagSeconds() == null ? null : 0L);
   }
 
   private static ImportStatus withoutNumbers(ImportStatus status) {

@@ -71,6 +71,7 @@ final class Summary {
           Reason.QUORUM_RECOVERED,
           Reason.RESTORED,
           Reason.SITE_SPEC_DIFFERS,
+          Reason.USERS_INHERITED,
           Reason.LIMITS_PENDING);
 
   /// How long a fault may last before it is `Stalled`, on which Flux fails a rollout immediately.

@@ -12,6 +12,7 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
+import io.coxswain.operator.standby.SpecDifferences;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Objects;
@@ -33,6 +34,28 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
       return TaskVerdict.reject(
           "this cluster is already the primary; a promotion is requested in the standby's site");
     }
+    return checkDifferences(view).orElseGet(() -> start(view));
+  }
+
+  private Optional<TaskVerdict> checkDifferences(ClusterView view) {
+    // Both clusters reject writes until an interrupted switchover is finished.
+    boolean resumes =
+        report(view).filter(report -> report.getLocal().getState().getSuccessor() != 0).isPresent();
+    if (spec.forces() || Boolean.TRUE.equals(spec.acceptDifferences()) || resumes) {
+      return Optional.empty();
+    }
+    if (!SpecDifferences.areKnown(view)) {
+      return Optional.of(TaskVerdict.hold("waiting for the leader to list its users and limits"));
+    }
+    return SpecDifferences.describe(view)
+        .map(differences ->
+            TaskVerdict.reject(
+                differences
+                    + ", or promote with --accept-differences (promote.acceptDifferences). Nothing"
+                    + " was changed."));
+  }
+
+  private TaskVerdict start(ClusterView view) {
     return report(view)
         .<TaskVerdict>map(report ->
             new TaskVerdict.Begin(

@@ -2,12 +2,15 @@ package io.coxswain.operator.tenant;
 
 import io.coxswain.operator.assess.rollout.FeatureLevels;
 import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Tenant;
 import io.coxswain.operator.storeclient.TenantChange;
+import io.coxswain.operator.user.InheritedUsers;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The difference between the limits in the spec and those in the store.
 ///
@@ -25,13 +28,23 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
     Optional<LeaderView> leader = view.confirmedLeader();
     return leader
         .flatMap(LeaderView::tenants)
-        .flatMap(stored -> {
-          List<Tenant> manual = stored.stream().filter(tenant -> !tenant.isManaged()).toList();
-          return leader
-              .flatMap(LeaderView::auth)
-              .map(auth ->
-                  new TenantComparison(WantedTenants.of(view.spec(), auth, manual), stored).plan());
-        });
+        .flatMap(stored -> leader.flatMap(LeaderView::auth).map(auth -> of(view, auth, stored)));
+  }
+
+  /// An inherited user keeps its limits.
+  private static TenantPlan of(ClusterView view, AuthState auth, List<Tenant> stored) {
+    List<String> names =
+        InheritedUsers.of(view, auth).stream().map(user -> WantedTenants.USER + user).toList();
+    List<Tenant> kept =
+        stored.stream()
+            .filter(tenant -> !tenant.isManaged() || names.contains(tenant.name()))
+            .toList();
+    List<Tenant> wanted =
+        Stream.concat(
+                WantedTenants.of(view.spec(), auth, kept).stream(),
+                kept.stream().filter(Tenant::isManaged))
+            .toList();
+    return new TenantComparison(wanted, stored).plan();
   }
 
   /// Whether the spec sets any limits.

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// The tenants that a spec asks for.
 final class WantedTenants {
-  private static final String USER = Tenant.MANAGED + "user:";
+  static final String USER = Tenant.MANAGED + "user:";
   private static final String PREFIX = Tenant.MANAGED + "prefix:";
 
   private WantedTenants() {}

@@ -25,7 +25,7 @@ final class UserComparison {
   private static final String AUTH_MARKER_ROLE = "coxswain";
 
   /// The prefix of operator-managed roles, which is followed by the user's name.
-  private static final String MANAGED_ROLE_PREFIX = "coxswain:";
+  static final String MANAGED_ROLE_PREFIX = "coxswain:";
 
   /// How long the previous password stays valid after a rotation.
   private static final Duration GRACE = Duration.ofDays(1);
@@ -65,20 +65,28 @@ final class UserComparison {
     List<UserSpec> wanted = view.spec().wantedUsers();
     boolean enabled =
         Optional.ofNullable(view.spec().auth()).filter(AuthSpec::judgesCallers).isPresent();
-    if (!enabled) {
+    List<String> inherited = InheritedUsers.of(view, store);
+    // A spec that has never had auth does not ask to disable it.
+    if (!enabled && !inherited.contains(UserSpec.ROOT)) {
       planDisableAuth();
     }
     wanted.forEach(this::planUpdate);
-    store.roles().keySet().stream()
-        .filter(role -> role.startsWith(MANAGED_ROLE_PREFIX))
-        .map(role -> role.substring(MANAGED_ROLE_PREFIX.length()))
+    managedUsers(store)
         .filter(name -> wanted.stream().noneMatch(user -> user.name().equals(name)))
-        .sorted()
+        .filter(name -> !inherited.contains(name))
         .forEach(this::planRemoval);
     if (enabled) {
       planEnableAuth();
     }
     return new UserPlan(tasks, taken, awaited);
+  }
+
+  /// The users that an operator has created, by their names in a spec.
+  static Stream<String> managedUsers(AuthState store) {
+    return store.roles().keySet().stream()
+        .filter(role -> role.startsWith(MANAGED_ROLE_PREFIX))
+        .map(role -> role.substring(MANAGED_ROLE_PREFIX.length()))
+        .sorted();
   }
 
   private void planDisableAuth() {

@@ -108,7 +108,7 @@ class StandbysTest {
                 .contains("--remote-endpoints=https://east:2379", "--users=keep"));
     assertThat(helpers.deployed).startsWith("standby", "run").contains("--storage=/claims/backups");
     assertThat(cluster.members).hasSize(3);
-    assertThat(cluster.status.standby()).isEqualTo(new StandbyStatus(Role.STANDBY, 1L));
+    assertThat(cluster.status.standby()).isEqualTo(new StandbyStatus(Role.STANDBY, 1L, null));
     assertThat(condition("Ready")).startsWith("True Standby");
     assertThat(condition("ReplicationHealthy")).startsWith("True");
   }
@@ -143,7 +143,7 @@ class StandbysTest {
     helpers.replicator = current(0).setCaughtUp(false).build();
     live(1);
     assertThat(condition("ReplicationHealthy")).as("after a restart").startsWith("False");
-    assertThat(cluster.status.standby()).isEqualTo(new StandbyStatus(Role.STANDBY, null));
+    assertThat(cluster.status.standby()).isEqualTo(new StandbyStatus(Role.STANDBY, null, null));
 
     helpers.replicator = current(0).build();
     live(1);

@@ -1,0 +1,39 @@
+package io.coxswain.operator.standby;
+
+import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.operator.tenant.TenantPlan;
+import io.coxswain.operator.user.InheritedUsers;
+import io.coxswain.operator.view.ClusterView;
+/// Compares a standby's spec with the replicated users and limits, which follow it after a
+// promotion.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+public final class SpecDifferences {
+  private SpecDifferences() {}
+
+  /// Whether the leader has reported everything that the comparison needs.
+  public static boolean areKnown(ClusterView view) {
+    return TenantPlan.of(view).isPresent();
+  }
+
+  /// Empty if there is no known difference.
+  public static Optional<String> describe(ClusterView view) {
+    List<String> differences = new ArrayList<>();
+    AuthSpec auth = view.spec().auth();
+    if (auth != null) {
+      view.lastKnownAuth()
+          .ifPresent(store -> differences.addAll(InheritedUsers.differences(auth, store)));
+    }
+    TenantPlan.of(view).stream()
+        .flatMap(plan -> plan.changes().stream())
+        .forEach(
+            change -> differences.add("a promotion would mean " + TenantPlan.describe(change)));
+    return differences.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "this cluster's spec differs from the primary's: %s; give both the same spec.auth and spec.store.prefixLimits"
+                .formatted(String.join(", ", differences)));
+  }
+}

@@ -1,0 +1,6 @@
+/// The safety checks of one cluster in a pair of a primary and a standby, as pure functions of the
+/// view. [SpecDifferences] guards a planned promotion.
+@NullMarked
+package io.coxswain.operator.standby;
+
+import org.jspecify.annotations.NullMarked;

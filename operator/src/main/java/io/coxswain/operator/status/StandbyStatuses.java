@@ -1,0 +1,45 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.crd.v1alpha1.StandbyStatus;
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.coxswain.operator.backup.Standbys;
+import io.coxswain.operator.user.InheritedUsers;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.ClusterView;
+/// Computes `status.standby`.
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+final class StandbyStatuses {
+  private StandbyStatuses() {}
+
+  /// The status outlives `spec.standby` while it is needed to find the replicator's objects, or to
+  /// keep inherited users.
+  static @Nullable StandbyStatus of(ClusterView view) {
+    if (view.spec().standby() == null && !mayHaveReplicator(view) && !mayHaveInheritedUsers(view)) {
+      return null;
+    }
+    Role role = Standbys.role(view).orElse(null);
+    List<String> declared = InheritedUsers.declared(view);
+    return new StandbyStatus(
+        role,
+        Standbys.report(view)
+            .filter(report -> role == Role.STANDBY && report.getCaughtUp())
+            .map(report -> (long) Math.ceil(report.getLagSeconds()))
+            .orElse(null),
+        role == Role.PRIMARY && !declared.isEmpty() ? declared : null);
+  }
+
+  private static boolean mayHaveReplicator(ClusterView view) {
+    String name = AuxiliaryPod.REPLICATOR.objectName(view.names());
+    return view.unreadable().keySet().stream().anyMatch(key -> key.name().equals(name))
+        || view.objects().stream().anyMatch(found -> found.name().equals(name) && view.owns(found));
+  }
+
+  private static boolean mayHaveInheritedUsers(ClusterView view) {
+    return view.status().standby() != null
+        && view.lastKnownAuth()
+            .map(store -> !InheritedUsers.of(view, store).isEmpty())
+            .orElse(true);
+  }
+}

@@ -1,0 +1,100 @@
+package io.coxswain.operator.user;
+
+import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
+import io.coxswain.crd.v1alpha1.UserSpec;
+import io.coxswain.operator.storeclient.AuthState;
+/// The users that a cluster has from the other cluster of its pair, and that its own spec lacks.
+///
+/// The status records the opposite: the users that the operator may delete. A user is therefore
+// also
+/// kept if it arrives just before a promotion, or if the status is lost.
+import io.coxswain.operator.storeclient.Permission;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.LeaderView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+public final class InheritedUsers {
+  private InheritedUsers() {}
+
+  /// Their names, sorted.
+  public static List<String> of(ClusterView view, AuthState store) {
+    if (view.spec().standby() == null && view.status().standby() == null) {
+      return List.of();
+    }
+    List<String> declared = declared(view);
+    return UserComparison.managedUsers(store).filter(user -> !declared.contains(user)).toList();
+  }
+
+  /// The value of `status.standby.declaredUsers` in a primary. A removed user stays until it is deleted.
+  public static List<String> declared(ClusterView view) {
+    Optional<List<String>> stored =
+        view.confirmedLeader()
+            .flatMap(LeaderView::auth)
+            .map(store -> UserComparison.managedUsers(store).toList());
+    Stream<String> earlier =
+        Optional.ofNullable(view.status().standby())
+            .map(StandbyStatus::declaredUsers)
+            .orElse(List.of())
+            .stream()
+            .filter(user -> stored.isEmpty() || stored.get().contains(user));
+    return Stream.concat(earlier, view.spec().wantedUsers().stream().map(UserSpec::name))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// The ways in which a standby's spec disagrees with the replicated users. Added users and
+  /// permissions do not count, because no client fails for them.
+  public static List<String> differences(AuthSpec spec, AuthState store) {
+    List<String> differences = new ArrayList<>();
+    if (spec.judgesCallers() != store.summary().enabled()) {
+      differences.add("spec.auth.enabled differs");
+    }
+    for (String name : UserComparison.managedUsers(store).toList()) {
+      Optional<UserSpec> user =
+          spec.wantedUsers().stream().filter(one -> one.name().equals(name)).findFirst();
+      if (user.isEmpty()) {
+        differences.add("spec.auth.users lacks " + name);
+      } else if (losesPermissions(user.get(), store)) {
+        differences.add("user %s would lose permissions".formatted(name));
+      } else if (changesLogin(user.get(), store)) {
+        differences.add(
+            "user %s would change between a password and a certificate".formatted(name));
+      }
+    }
+    return differences;
+  }
+
+  private static boolean losesPermissions(UserSpec user, AuthState store) {
+    List<Permission> wanted = Rights.of(user);
+    boolean keepsAll =
+        store
+            .roles()
+            .getOrDefault(UserComparison.MANAGED_ROLE_PREFIX + user.name(), List.of())
+            .stream()
+            .allMatch(held ->
+                wanted.contains(held)
+                    || wanted.contains(held.withAddedAccess(Permission.Access.READ_WRITE)));
+    return !user.mayDoEverything()
+        && (!keepsAll
+            || logins(user, store).stream()
+                .anyMatch(login -> login.roles().contains(UserSpec.ROOT)));
+  }
+
+  private static boolean changesLogin(UserSpec user, AuthState store) {
+    List<AuthState.User> logins = logins(user, store);
+    return !logins.isEmpty()
+        && logins.stream().noneMatch(login -> login.hasPassword() == user.hasPassword());
+  }
+
+  private static List<AuthState.User> logins(UserSpec user, AuthState store) {
+    return UserComparison.usernames(store, user.name())
+        .map(name -> Objects.requireNonNull(store.users().get(name)))
+        .toList();
+  }
+}
