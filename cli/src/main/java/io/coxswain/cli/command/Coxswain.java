@@ -38,6 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       RestoreCommand.class,
       HistoryCommand.class,
       PromoteCommand.class,
+      FenceCommand.class,
       LostWritesCommand.class,
       AddSiteCommand.class,
       GiveUpSiteCommand.class,

@@ -32,11 +32,19 @@ final class PromoteCommand extends Subcommand {
           "Switch over although this cluster's spec differs from the primary's users or limits.")
   boolean acceptDifferences;
 
+  @Option(
+      names = "--unfence",
+      description = "With --force: promote a fenced cluster. All writes of its successor are lost.")
+  boolean unfence;
+
   @Mixin Consent consent = new Consent();
   @Mixin Requests requests = new Requests();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (unfence && !force) {
+      throw new UserError("--unfence needs --force.");
+    }
     try (KubernetesCluster cluster =
         target()
             .openKubernetes(
@@ -45,10 +53,14 @@ final class PromoteCommand extends Subcommand {
       if (resource.getSpec().standby() == null) {
         throw new UserError("%s has no spec.standby. See docs/standby.md.", cluster.title());
       }
-      consent.require(
-          terminal(),
-          warning(cluster.title(), KubernetesCluster.status(resource).standby()),
-          cluster.names().name());
+      StandbyStatus status = KubernetesCluster.status(resource).standby();
+      if (status != null && status.role() == StandbyStatus.Role.FENCED && !unfence) {
+        throw new UserError(
+            "%s is fenced, and lacks all writes of its successor. Check --context. If the successor"
+                + " is lost permanently, use --force --unfence.",
+            cluster.title());
+      }
+      consent.require(terminal(), warning(cluster.title(), status), cluster.names().name());
       requests.submitTask(
           cluster,
           terminal(),
@@ -64,11 +76,16 @@ final class PromoteCommand extends Subcommand {
   private StoreTaskSpec.Promote operation() {
     return StoreTaskSpecPromoteBuilder.builder()
         .force(force ? true : null)
+        .unfence(unfence ? true : null)
         .acceptDifferences(acceptDifferences ? true : null)
         .build();
   }
 
   private String warning(String title, @Nullable StandbyStatus status) {
+    if (unfence) {
+      return "This makes %s the primary even if it is fenced. All writes of its successor are lost, so consider restoring the successor's backup instead."
+          .formatted(title);
+    }
     if (!force) {
       return "This makes %s the primary. The other cluster then rejects writes, so its clients must move."
           .formatted(title);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record StandbyStatus(
     @JsonPropertyDescription(
             "Primary: the cluster accepts writes. Standby: it follows the other cluster. Fenced:"
-                + " the other cluster was promoted by force, and this one must be created again.")
+                + " the other cluster has taken over, and this one must be created again.")
         @Nullable Role role,
     @JsonPropertyDescription(
             "In a standby, a forced promotion would lose at most the writes of this many seconds."

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "[has(self.moveLeader), has(self.restart), has(self.replaceMember),"
-            + " has(self.recoverQuorum), has(self.restore),"
-            + " has(self.finishImport), has(self.promote), has(self.giveUpSite),"
-            + " has(self.takeOwnership), has(self.endTurn)].exists_one(named, named)",
+            + " has(self.recoverQuorum), has(self.restore), has(self.finishImport),"
+            + " has(self.promote), has(self.giveUpSite), has(self.takeOwnership),"
+            + " has(self.endTurn), has(self.fence)].exists_one(named, named)",
     message = Messages.TASK_ACT)
 @ValidationRule(value = "self == oldSelf", message = Messages.TASK_FIXED)
 @RecordBuilder
@@ -77,9 +77,48 @@ public record StoreTaskSpec(
     @JsonPropertyDescription(
             "Ends the turn of a site whose operator is down. Make sure first that no node is"
                 + " drained there, because its PodDisruptionBudget may still allow an eviction.")
-        @Nullable OtherSite endTurn)
+        @Nullable OtherSite endTurn,
+    @JsonPropertyDescription(
+            "If both clusters of a pair are primaries, makes this one reject writes. The other one"
+                + " does not receive its data.")
+        @Nullable Fence fence)
     implements StoreTaskSpecBuilder.With {
+
   private static final int DEADLINE_SECONDS = 600;
+
+  /// A task other than a fence.
+  ///
+  /// @deprecated Use [StoreTaskSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public StoreTaskSpec(
+      String cluster,
+      @Nullable MoveLeader moveLeader,
+      @Nullable Restart restart,
+      @Nullable ReplaceMember replaceMember,
+      @Nullable RecoverQuorum recoverQuorum,
+      @Nullable Integer deadlineSeconds,
+      @Nullable RestoreSpec restore,
+      @Nullable FinishImport finishImport,
+      @Nullable Promote promote,
+      @Nullable OtherSite giveUpSite,
+      @Nullable TakeOwnership takeOwnership,
+      @Nullable OtherSite endTurn) {
+    this(
+        cluster,
+        moveLeader,
+        restart,
+        replaceMember,
+        recoverQuorum,
+        deadlineSeconds,
+        restore,
+        finishImport,
+        promote,
+        giveUpSite,
+        takeOwnership,
+        endTurn,
+        null);
+  }
 
   /// A task that concerns neither a standby nor sites.
   ///
@@ -144,6 +183,11 @@ public record StoreTaskSpec(
   /// Promotes a standby.
   public static StoreTaskSpec promote(String cluster, @Nullable Boolean force) {
     return on(cluster).promote(StoreTaskSpecPromoteBuilder.builder().force(force).build()).build();
+  }
+
+  /// Fences one of two primaries.
+  public static StoreTaskSpec fence(String cluster, String clusterId) {
+    return on(cluster).fence(new Fence(clusterId)).build();
   }
 
   /// Removes the members of a lost site.
@@ -271,7 +315,11 @@ public record StoreTaskSpec(
       @JsonPropertyDescription(
               "Whether to switch over although this cluster's spec differs from the primary's users"
                   + " or limits. Users that it lacks are kept. Default: false.")
-          @Nullable Boolean acceptDifferences)
+          @Nullable Boolean acceptDifferences,
+      @JsonPropertyDescription(
+              "With force: whether to promote this cluster although it is fenced. All writes of its"
+                  + " successor are lost. Default: false.")
+          @Nullable Boolean unfence)
       implements StoreTaskSpecPromoteBuilder.With {
 
     /// A promotion without further consent.
@@ -280,7 +328,7 @@ public record StoreTaskSpec(
     @Deprecated(since = "0.4.0")
     @SuppressWarnings("InlineMeSuggester")
     public Promote(@Nullable Boolean force) {
-      this(force, null);
+      this(force, null, null);
     }
 
     /// Whether to promote without the primary.
@@ -288,6 +336,18 @@ public record StoreTaskSpec(
       return Boolean.TRUE.equals(force);
     }
   }
+
+  /// Fences one of two primaries.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
+  public record Fence(
+      @JsonPropertyDescription(
+              "The cluster's status.clusterId, so that the task has no effect in the other site.")
+          @Required
+          @Size(min = 1, max = 16)
+          String clusterId)
+      implements StoreTaskSpecFenceBuilder.With {}
 
   /// A short description of the requested operation, or an empty string if none is set.
   public String act() {
@@ -308,6 +368,9 @@ public record StoreTaskSpec(
     }
     if (promote != null) {
       return act("promote", promote.forces() ? "force" : null);
+    }
+    if (fence != null) {
+      return act("fence", fence.clusterId());
     }
     if (giveUpSite != null) {
       return act("giveUpSite", giveUpSite.site());
@@ -337,7 +400,8 @@ public record StoreTaskSpec(
                 promote,
                 giveUpSite,
                 takeOwnership,
-                endTurn)
+                endTurn,
+                fence)
             .filter(Objects::nonNull)
             .count()
         == 1;

@@ -45,10 +45,8 @@ public final class Standbys {
         + view.helpers().whyUnresponsive(AuxiliaryPod.REPLICATOR, view.names());
   }
 
-  /// Replaces the replicator's flags in one of its messages with the fields that set them.
-  public static String replaceFlagsWithSpecFields(String message) {
-    return message
-        .replace("--remote-endpoints", "spec.standby.remoteEndpoints")
-        .replace("--storage", "spec.standby.remoteBackups");
+  /// Whether the cluster is known to be fenced.
+  public static boolean isFenced(ClusterView view) {
+    return role(view).equals(Optional.of(Role.FENCED));
   }
 }

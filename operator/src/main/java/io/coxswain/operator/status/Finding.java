@@ -34,7 +34,7 @@ record Finding(String status, Reason reason, String message) {
   static Finding fenced() {
     return no(
         Reason.FENCED,
-        "the other cluster was promoted by force, and this one rejects writes; list the lost"
+        "the other cluster has taken over, and this one rejects writes; list the lost"
             + " writes, and then create it again as a standby (docs/standby.md)");
   }
 

@@ -4,6 +4,7 @@ import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 
@@ -44,7 +45,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     String problem =
         report.getProblem().isEmpty()
             ? ""
-            : ": " + Standbys.replaceFlagsWithSpecFields(report.getProblem());
+            : ": " + ReplicatorMessages.translate(view, report.getProblem());
     if (report.getLocal().getState().getPromotion().getMustFence()) {
       return Finding.no(
           Reason.PRIMARY_NOT_FENCED,

@@ -1,19 +1,15 @@
 package io.coxswain.operator.task;
 
-import io.coxswain.api.standby.PromotionRequest;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.backup.Standbys;
-import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
-import io.coxswain.operator.decision.Step;
-import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
+import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.standby.SpecDifferences;
-import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,13 +30,18 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
       return TaskVerdict.reject(
           "this cluster is already the primary; a promotion is requested in the standby's site");
     }
-    return checkDifferences(view).orElseGet(() -> start(view));
+    return missingConsent(view)
+        .map(TaskVerdict::reject)
+        .or(() -> checkDifferences(view))
+        .orElseGet(() -> start(view));
   }
 
   private Optional<TaskVerdict> checkDifferences(ClusterView view) {
     // Both clusters reject writes until an interrupted switchover is finished.
     boolean resumes =
-        report(view).filter(report -> report.getLocal().getState().getSuccessor() != 0).isPresent();
+        ReplicatorRequest.report(view)
+            .filter(report -> report.getLocal().getState().getSuccessor() != 0)
+            .isPresent();
     if (spec.forces() || Boolean.TRUE.equals(spec.acceptDifferences()) || resumes) {
       return Optional.empty();
     }
@@ -56,7 +57,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
   }
 
   private TaskVerdict start(ClusterView view) {
-    return report(view)
+    return ReplicatorRequest.report(view)
         .<TaskVerdict>map(report ->
             new TaskVerdict.Begin(
                 StoreTaskStatusBegunBuilder.builder()
@@ -66,18 +67,19 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
                 spec.forces()
                     ? "promoting this cluster by force"
                     : "switching over to this cluster"))
-        .orElseGet(() -> awaitReplicator(view));
+        .orElseGet(() -> ReplicatorRequest.awaitReplicator(view));
   }
 
   @Override
   public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
-    ReplicatorReport report = report(view).orElse(null);
+    ReplicatorReport report = ReplicatorRequest.report(view).orElse(null);
     if (report == null) {
-      return awaitReplicator(view);
+      return ReplicatorRequest.awaitReplicator(view);
     }
-    if (report.getLastRequest().getName().equals(requestName())) {
-      return progress(report.getLastRequest());
+    Optional<TaskVerdict> progress = request().progress(view);
+    if (progress.isPresent()) {
+      return progress.get();
     }
     if (!Objects.equals(begun.promotionIndex(), promotionIndex(report))) {
       // A fence clears the record of the last promotion.
@@ -87,46 +89,32 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
               Phase.SUCCEEDED,
               "the cluster was promoted; status.standby.role gives its current role");
     }
-    return view.helpers()
-        .activePod(AuxiliaryPod.REPLICATOR)
-        .flatMap(replicator -> replicator.pod().address())
-        .<TaskVerdict>map(address ->
-            new TaskVerdict.Next(
-                new Decision.Act(
-                    new Step.OrderSwitch(address, requestName()),
-                    Reason.TASK_IN_PROGRESS,
-                    "requesting the promotion from the replicator")))
-        .orElseGet(() -> awaitReplicator(view));
+    return missingConsent(view)
+        .<TaskVerdict>map(why -> new TaskVerdict.End(Phase.FAILED, why))
+        .orElseGet(() -> request().send(view));
   }
 
-  /// The request's name, whose prefix tells the replicator the kind of promotion.
-  private String requestName() {
-    return (spec.forces() ? "force-" : "switch-") + uid;
+  /// A replicator of release 0.3 promotes a fenced cluster without consent, so the operator checks it.
+  private Optional<String> missingConsent(ClusterView view) {
+    return Standbys.isFenced(view) && !unfences()
+        ? Optional.of(
+            "this cluster is fenced, and lacks all writes of its successor. Nothing was changed."
+                + " Check that this is the right site. If the successor is lost permanently, run "
+                + ReplicatorMessages.unfenceCommand(view))
+        : Optional.empty();
   }
 
-  private static TaskVerdict progress(PromotionRequest request) {
-    String message = Standbys.replaceFlagsWithSpecFields(request.getMessage());
-    return switch (request.getState()) {
-      case SUCCEEDED -> new TaskVerdict.End(Phase.SUCCEEDED, message);
-      case FAILED -> new TaskVerdict.End(Phase.FAILED, message);
-      case RUNNING, UNRECOGNIZED ->
-          TaskVerdict.hold(message.isEmpty() ? "the promotion is running" : message);
-    };
+  private boolean unfences() {
+    return spec.forces() && Boolean.TRUE.equals(spec.unfence());
   }
 
-  /// Empty until the replicator has reached the members.
-  private static Optional<ReplicatorReport> report(ClusterView view) {
-    return Standbys.report(view).filter(ReplicatorReport::hasLocal);
+  /// Release 0.3 reads `force-unfence-` as `force-`.
+  private ReplicatorRequest request() {
+    String forced = unfences() ? "force-unfence-" : "force-";
+    return new ReplicatorRequest((spec.forces() ? forced : "switch-") + uid, "promotion");
   }
 
   private static long promotionIndex(ReplicatorReport report) {
     return report.getLocal().getState().getPromotion().getStart().getIndex();
-  }
-
-  private static TaskVerdict awaitReplicator(ClusterView view) {
-    return TaskVerdict.hold(
-        Standbys.report(view)
-            .map(_ -> "the replicator has not reached the members yet; see its logs")
-            .orElseGet(() -> Standbys.unavailableMessage(view)));
   }
 }

@@ -66,7 +66,9 @@ public final class SucceededTasks implements Rule {
   private static Optional<Object> newerOperation(StoreTaskSpec spec) {
     boolean aboutSites =
         spec.giveUpSite() != null || spec.takeOwnership() != null || spec.endTurn() != null;
-    return aboutSites ? Optional.of(spec.act()) : Optional.ofNullable(spec.promote());
+    return aboutSites || spec.fence() != null
+        ? Optional.of(spec.act())
+        : Optional.ofNullable(spec.promote());
   }
 
   private static String identity(TaskView task) {

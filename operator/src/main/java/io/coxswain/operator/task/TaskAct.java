@@ -17,6 +17,7 @@ sealed interface TaskAct
         RestoreTask,
         FinishImportTask,
         PromoteTask,
+        FenceTask,
         SiteTask {
   /// Decides whether a task that has not started may start.
   TaskVerdict begin(Situation situation);
@@ -35,6 +36,9 @@ sealed interface TaskAct
     }
     if (spec.promote() != null) {
       return new PromoteTask(task.uid(), spec.promote());
+    }
+    if (spec.fence() != null) {
+      return new FenceTask(task.uid(), spec.fence());
     }
     if (spec.giveUpSite() != null) {
       return new GiveUpSiteTask(spec.giveUpSite().site());

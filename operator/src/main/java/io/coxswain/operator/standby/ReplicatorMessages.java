@@ -1,0 +1,26 @@
+package io.coxswain.operator.standby;
+
+import io.coxswain.operator.view.ClusterView;
+
+/// Rewrites the replicator's messages for the user of a StoreCluster.
+
+public final class ReplicatorMessages {
+  private ReplicatorMessages() {}
+
+  /// Replaces flags with the fields that set them, and commands with those of the plugin.
+  public static String translate(ClusterView view, String message) {
+    return message
+        .replace("--remote-endpoints", "spec.standby.remoteEndpoints")
+        .replace("--storage", "spec.standby.remoteBackups")
+        .replace("--max-request-bytes", "spec.store.maxRequestBytes")
+        .replace("--max-txn-ops", "spec.store.maxTxnOps")
+        .replace("standby fence", "kubectl coxswain fence NAME")
+        .replace("standby promote --force --unfence", unfenceCommand(view));
+  }
+
+  /// The command that promotes this cluster although it is fenced.
+  public static String unfenceCommand(ClusterView view) {
+    return "kubectl coxswain promote %s -n %s --force --unfence"
+        .formatted(view.names().name(), view.names().namespace());
+  }
+}
