@@ -45,6 +45,7 @@ calm:
   replicator:
     coxswain_standby_lag_seconds: 0.2+0x120
     coxswain_standby_must_fence: 0+0x120
+    coxswain_standby_two_primaries: 0+0x120
   operator:
     up: 1+0x120
     coxswain_operator_leader: 1+0x120
@@ -311,6 +312,20 @@ stories:
     quiet until: 11
     by: 12
     fires: {CoxswainPrimaryNotFenced: {namespace: shop, storecluster: config}}
+
+  - story: A rebuilt site is a second primary
+    replicator:
+      coxswain_standby_two_primaries: 0+0x9 1+0x110
+    quiet until: 10
+    by: 11
+    fires: {CoxswainTwoPrimaries: {namespace: shop, storecluster: config}}
+
+  - story: The spec of the standby lacks a user
+    operator:
+      coxswain_operator_clusters{condition="TakeoverReady", status="False"}: 1+0x120
+    quiet until: 14
+    by: 15
+    fires: {CoxswainTakeoverBlocked: {namespace: ops, release: coxswain}}
 
   - story: The replicator does not run
     without: [replicator]

@@ -242,6 +242,24 @@ groups:
           description: Keep clients away from the previous primary. It is fenced as soon as it can be reached.
           runbook: docs/monitoring.md#coxswainprimarynotfenced
 
+      - alert: CoxswainTwoPrimaries
+        expr: max by (namespace, storecluster) (coxswain_standby_two_primaries) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} and the other cluster of its pair both accept writes.
+          description: Their data diverges. Choose the cluster to keep, and fence the other one.
+          runbook: docs/monitoring.md#coxswaintwoprimaries
+
+      - alert: CoxswainTakeoverBlocked
+        expr: max by (namespace, release) (coxswain_operator_clusters{condition="TakeoverReady", status="False"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} are in a pair whose standby could not take over."
+          description: Check the condition TakeoverReady in `kubectl describe stc -A`.
+          runbook: docs/monitoring.md#coxswaintakeoverblocked
+
       - alert: CoxswainReplicationFailing
         expr: max by (namespace, release) (coxswain_operator_clusters{condition="ReplicationHealthy", status="False"}) > 0
         for: 15m

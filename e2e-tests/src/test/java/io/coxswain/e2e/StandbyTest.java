@@ -53,12 +53,16 @@ class StandbyTest {
   void aPairSwitchesOverAndBackAndThenFailsOver(@TempDir Path directory) throws IOException {
     east.createAgain(SPEC.formatted(1, "Primary", "west", TestBed.NAMESPACE));
     east.awaitReason("AuthReady", "AuthEnabled");
+    east.awaitReason("ReplicationHealthy", "BootstrapUnchecked");
     put("east", east, "before");
     copyCredentials("east");
     west.createAgain(SPEC.formatted(3, "Standby", "east", TestBed.NAMESPACE));
     copyCredentials("west");
     west.awaitSettled(3);
     awaitPair(east, west);
+    west.awaitReason("TakeoverReady", "TakeoverPossible");
+    TestBed.type("kubectl coxswain promote east --dry-run");
+    assertThat(plugin("fence east --yes").text()).contains("can be fenced only while");
     assertThat(plugin("status west").text()).contains("standby, at most");
     assertThatThrownBy(() -> put("west", west, "early")).hasMessageContaining("is a standby");
 
@@ -143,7 +147,8 @@ class StandbyTest {
 
     reconnectWest();
     east.awaitReason("Stalled", "Fenced");
-    west.awaitReason("ReplicationHealthy", "ReplicatorReady");
+    west.awaitReason("ReplicationHealthy", "StandbyNotFollowing");
+    assertThat(plugin("promote east --yes --force").text()).contains("--unfence");
     assertThatThrownBy(() -> put("east", east, "late")).hasMessageContaining("is fenced");
     assertThat(plugin("lost-writes west").ok()).contains(" put lost");
   }

@@ -2,12 +2,15 @@ package io.coxswain.cli.command;
 
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
+import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpecPromoteBuilder;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +40,12 @@ final class PromoteCommand extends Subcommand {
       description = "With --force: promote a fenced cluster. All writes of its successor are lost.")
   boolean unfence;
 
+  @Option(
+      names = "--dry-run",
+      description =
+          "Only report whether the standby could take over, from the condition TakeoverReady.")
+  boolean dryRun;
+
   @Mixin Consent consent = new Consent();
   @Mixin Requests requests = new Requests();
 
@@ -53,6 +62,17 @@ final class PromoteCommand extends Subcommand {
       if (resource.getSpec().standby() == null) {
         throw new UserError("%s has no spec.standby. See docs/standby.md.", cluster.title());
       }
+      Optional<Condition> takeover = KubernetesCluster.condition(resource, "TakeoverReady");
+      if (dryRun) {
+        printCheck(
+            takeover.filter(found ->
+                Objects.equals(
+                    found.observedGeneration(), resource.getMetadata().getGeneration())));
+        return 0;
+      }
+      takeover
+          .filter(found -> found.status().equals("False"))
+          .ifPresent(found -> terminal().printProgress("WARNING: " + found.message()));
       StandbyStatus status = KubernetesCluster.status(resource).standby();
       if (status != null && status.role() == StandbyStatus.Role.FENCED && !unfence) {
         throw new UserError(
@@ -71,6 +91,18 @@ final class PromoteCommand extends Subcommand {
               .build());
     }
     return 0;
+  }
+
+  private void printCheck(Optional<Condition> current) {
+    Condition takeover =
+        current.orElseThrow(() ->
+            new UserError(
+                "the operator has not checked the current spec. Check that it runs and has version"
+                    + " 0.4 or later, and try again."));
+    if (!takeover.status().equals("True")) {
+      throw new UserError("the takeover check does not pass: %s", takeover.message());
+    }
+    terminal().out().println("The takeover check passes: %s.".formatted(takeover.message()));
   }
 
   private StoreTaskSpec.Promote operation() {

@@ -38,18 +38,25 @@ final class Problems {
           new Watched("ReplicationHealthy", "True", true),
           new Watched("Stalled", "False", true),
           new Watched("AuthReady", "True", false),
+          new Watched("TakeoverReady", "True", false),
           new Watched("SitesHealthy", "True", false),
           new Watched("TopologyHealthy", "True", false));
 
   /// Reasons that reflect the user's configuration and are not reported.
   private static final Set<Reason> IGNORED_REASONS =
-      Set.of(Reason.NO_TLS, Reason.NO_AUTH, Reason.NO_BACKUP, Reason.PLACES_UNKNOWN);
+      Set.of(
+          Reason.NO_TLS,
+          Reason.NO_AUTH,
+          Reason.NO_BACKUP,
+          Reason.PLACES_UNKNOWN,
+          Reason.TAKEOVER_UNKNOWN);
 
   /// Reasons that are only warnings, because the state is transient or was requested.
   private static final Set<Reason> WARNING_REASONS =
       Set.of(
           Reason.BOOTSTRAPPING,
           Reason.MEMBERS_STARTING,
+          Reason.CHECKING_REMOTE,
           Reason.HIBERNATING,
           Reason.RESTORING,
           Reason.IMPORTING,

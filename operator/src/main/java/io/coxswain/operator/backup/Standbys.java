@@ -3,6 +3,9 @@ package io.coxswain.operator.backup;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.coxswain.operator.assess.rollout.FeatureLevels;
+import io.coxswain.operator.assess.rollout.Release;
+import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
@@ -10,6 +13,9 @@ import java.util.Optional;
 /// Derives the state of a cluster in a primary-standby pair. Its role is replicated state in the
 /// store, and is never derived from the spec.
 public final class Standbys {
+  /// The feature level of the first release whose replicator checks the other cluster.
+  private static final int CHECKED_LEVEL = 3;
+
   private Standbys() {}
 
   /// The role that the leader reports, or else the last known one.
@@ -48,5 +54,24 @@ public final class Standbys {
   /// Whether the cluster is known to be fenced.
   public static boolean isFenced(ClusterView view) {
     return role(view).equals(Optional.of(Role.FENCED));
+  }
+
+  /// Whether the replicator checks the other cluster, which that of release 0.3 does not.
+  public static boolean checksRemote(ClusterView view) {
+    boolean older =
+        Optional.ofNullable(view.status().version())
+                .map(WantedVersion::inImage)
+                .flatMap(Release::parse)
+                .filter(release -> release.lacksFeatureLevel(CHECKED_LEVEL))
+                .isPresent()
+            || FeatureLevels.supported(view).filter(level -> level < CHECKED_LEVEL).isPresent();
+    return !older || report(view).filter(ReplicatorReport::hasTakeover).isPresent();
+  }
+
+  /// Whether the other cluster of the pair, if there is one, is known to support a feature level.
+  public static boolean remoteSupports(ClusterView view, int level) {
+    return view.spec().standby() == null
+        || level < CHECKED_LEVEL
+        || report(view).filter(report -> report.getRemoteSupportedLevel() >= level).isPresent();
   }
 }

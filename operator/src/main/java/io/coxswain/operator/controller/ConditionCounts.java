@@ -14,16 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// `Unknown`.
 ///
 /// Hibernating clusters are excluded, so that they raise no alerts. `BackupReady` counts only
-/// clusters that take backups, `ReplicationHealthy` those with `spec.standby`, and `SitesHealthy`
+/// clusters that take backups, `ReplicationHealthy` and `TakeoverReady` those with `spec.standby`, and `SitesHealthy`
 /// those with `spec.site`.
 final class ConditionCounts {
   private static final String BACKUP = "BackupReady";
   private static final String REPLICATION = "ReplicationHealthy";
+  private static final String TAKEOVER = "TakeoverReady";
   private static final String SITES = "SitesHealthy";
 
   /// The conditions that alerts use.
   private static final List<String> CONDITIONS =
-      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP, REPLICATION, SITES);
+      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP, REPLICATION, TAKEOVER, SITES);
 
   private static final String UNKNOWN = "Unknown";
   private static final List<String> STATUSES = List.of("True", "False", UNKNOWN);
@@ -43,7 +44,8 @@ final class ConditionCounts {
     return clusters
         .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
         .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
-        .filter(cluster -> !type.equals(REPLICATION) || has(cluster, "standby"))
+        .filter(cluster ->
+            !(type.equals(REPLICATION) || type.equals(TAKEOVER)) || has(cluster, "standby"))
         .filter(cluster -> !type.equals(SITES) || has(cluster, "site"))
         .count();
   }

@@ -31,6 +31,8 @@ enum Where {
   RESTORE("Available, Progressing, Event"),
   IMPORT("Available, Progressing"),
   REPLICATION("ReplicationHealthy"),
+  PROGRESSING_AND_REPLICATION("Progressing, ReplicationHealthy"),
+  TAKEOVER("TakeoverReady"),
   AVAILABLE_AND_REPLICATION("Available, ReplicationHealthy"),
   SITES("SitesHealthy"),
   PROGRESSING_AND_SITES("Progressing, SitesHealthy"),

@@ -13,6 +13,7 @@ import io.coxswain.operator.assess.rollout.Release;
 import io.coxswain.operator.assess.rollout.Rollout;
 import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,6 +139,9 @@ public final class FeatureLevelSoak {
     }
     if (!Sites.unmanagedMembers(view).isEmpty()) {
       return Optional.of("all members are pods of this cluster");
+    }
+    if (nextLevel(view).filter(level -> !Standbys.remoteSupports(view, level)).isPresent()) {
+      return Optional.of("the other cluster of the pair responds and supports it");
     }
     boolean healthy =
         Health.of(view).filter(Health::allVotersHealthy).isPresent()

@@ -9,6 +9,7 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.plan.volume.Adoption;
+import io.coxswain.operator.standby.BootstrapGate;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.StatefulSetView;
@@ -43,6 +44,7 @@ final class BootstrapCluster implements Rule {
                   RestartBootstrap.prepare(
                       view, initialMembers, WantedVersion.initial(view, situation.settings())))
               .or(() -> awaitCertificates(view))
+              .or(() -> BootstrapGate.check(view))
               .orElseGet(() ->
                   new Decision.Act(
                       new Step.CreateStatefulSet(replicas),

@@ -1,19 +1,27 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.api.standby.Obstacle;
+import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.backup.Standbys;
+import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.standby.BootstrapGate;
 import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 
-/// `ReplicationHealthy`: does this cluster do its part in a primary and standby pair? A primary cannot tell whether its standby is current.
+/// `ReplicationHealthy`: does the pair have one primary, and a standby that follows it?
 final class ReplicationHealthyCheck implements ConditionCheck {
   /// Long enough for an election or a member's restart in either cluster.
   private static final Duration LAG_MAX = Duration.ofSeconds(30);
 
   private static final Duration REPLICATOR_START_MAX = Duration.ofMinutes(2);
+
+  private static final Set<Reason> GATED = Set.of(Reason.CHECKING_REMOTE, Reason.REMOTE_HAS_DATA);
 
   @Override
   public String type() {
@@ -32,6 +40,10 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     if (role == Role.FENCED) {
       return Finding.fenced();
     }
+    Optional<Finding> bootstrap = checkBootstrap(input);
+    if (bootstrap.isPresent()) {
+      return bootstrap.get();
+    }
     if (role == null || view.spec().hibernates()) {
       return Finding.unknown(
           Reason.REPLICATION_PENDING, "replication starts when the cluster is available");
@@ -41,11 +53,50 @@ final class ReplicationHealthyCheck implements ConditionCheck {
         .orElseGet(() -> unconfirmed(view, Standbys.unavailableMessage(view)));
   }
 
+  /// Records the state of the [BootstrapGate] until the other cluster has responded.
+  private Optional<Finding> checkBootstrap(StatusInput input) {
+    ClusterView view = input.view();
+    Earlier earlier = Earlier.of(view, type());
+    boolean gated = earlier.hasAnyReason(GATED) || GATED.contains(input.decision().why());
+    if (gated && view.statefulSet().isEmpty()) {
+      Optional<Decision> hold = BootstrapGate.check(view);
+      if (hold.isPresent()) {
+        return hold.map(found ->
+            found instanceof Decision.Blocked
+                ? Finding.no(found.why(), found.text())
+                : Finding.unknown(found.why(), found.text()));
+      }
+    }
+    Optional<ReplicatorReport> report = Standbys.report(view);
+    boolean responded =
+        report.filter(ReplicatorReport::hasRemote).isPresent() || Standbys.rejectsWrites(view);
+    if (responded || !(gated || earlier.hasReason(Reason.BOOTSTRAP_UNCHECKED))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.no(
+            Reason.BOOTSTRAP_UNCHECKED,
+            "this cluster started without a response from the other one, which may also be a"
+                + " primary"
+                + report
+                    .map(found -> problem(view, found))
+                    .orElseGet(() -> "; " + Standbys.unavailableMessage(view))));
+  }
+
+  private static String problem(ClusterView view, ReplicatorReport report) {
+    return report.getProblem().isEmpty()
+        ? ""
+        : ": " + ReplicatorMessages.translate(view, report.getProblem());
+  }
+
   private Finding of(ClusterView view, Role role, ReplicatorReport report) {
-    String problem =
-        report.getProblem().isEmpty()
-            ? ""
-            : ": " + ReplicatorMessages.translate(view, report.getProblem());
+    String problem = problem(view, report);
+    if (report.getTakeover().getState() == PairState.TWO_PRIMARIES) {
+      return Finding.no(
+          Reason.TWO_PRIMARIES,
+          "both clusters accept writes; check spec.standby.remoteEndpoints, and then, in the site"
+              + " whose data you give up, run kubectl coxswain fence NAME");
+    }
     if (report.getLocal().getState().getPromotion().getMustFence()) {
       return Finding.no(
           Reason.PRIMARY_NOT_FENCED,
@@ -60,6 +111,9 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     if (!report.getCaughtUp()) {
       return unconfirmed(view, "the replicator has not caught up yet" + problem);
     }
+    if (role == Role.PRIMARY && Standbys.checksRemote(view)) {
+      return checkStandby(view, report);
+    }
     return Finding.yes(
         Reason.REPLICATOR_READY,
         role == Role.PRIMARY
@@ -67,13 +121,39 @@ final class ReplicationHealthyCheck implements ConditionCheck {
             : "this cluster is the standby, and follows its primary");
   }
 
-  /// A restart of the replicator does not end a failure.
+  private Finding checkStandby(ClusterView view, ReplicatorReport report) {
+    if (!report.hasTakeover()) {
+      return unconfirmed(view, "the replicator has not checked the other cluster yet");
+    }
+    for (Obstacle obstacle : report.getTakeover().getObstaclesList()) {
+      String message = ReplicatorMessages.translate(view, obstacle.getMessage());
+      if (TakeoverReadyCheck.mayPass(obstacle)) {
+        return unconfirmed(view, Reason.STANDBY_NOT_FOLLOWING, message);
+      }
+      if (obstacle.getKind() == Obstacle.Kind.PAIR_STATE) {
+        return Finding.no(Reason.STANDBY_NOT_FOLLOWING, message);
+      }
+    }
+    return report.getTakeover().getState() == PairState.FOLLOWING
+        ? Finding.yes(
+            Reason.REPLICATOR_READY, "this cluster is the primary, and its standby follows it")
+        : unconfirmed(
+            view,
+            Reason.STANDBY_NOT_FOLLOWING,
+            "the other cluster has not replicated since the switchover; check its spec.standby");
+  }
+
   private Finding unconfirmed(ClusterView view, String why) {
+    return unconfirmed(view, Reason.REPLICATION_FAILING, why);
+  }
+
+  /// A restart of the replicator does not end a failure.
+  private Finding unconfirmed(ClusterView view, Reason failure, String why) {
     Earlier earlier = Earlier.of(view, type());
     return earlier.hasStatus("False")
             || (earlier.hasReason(Reason.REPLICATION_PENDING)
                 && earlier.hasLasted(REPLICATOR_START_MAX))
-        ? Finding.no(Reason.REPLICATION_FAILING, why)
+        ? Finding.no(failure, why)
         : Finding.unknown(Reason.REPLICATION_PENDING, why);
   }
 }

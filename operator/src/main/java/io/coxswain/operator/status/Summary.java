@@ -57,13 +57,16 @@ final class Summary {
   /// A ready cluster shows the first of these that applies.
   private static final List<Reason> WARNINGS =
       List.of(
+          Reason.TWO_PRIMARIES,
           Reason.PRIMARY_NOT_FENCED,
+          Reason.BOOTSTRAP_UNCHECKED,
           Reason.SITE_UNREACHABLE,
           Reason.NO_OWNER_SITE,
           Reason.WRONG_MTU,
           Reason.BROKEN_LINK,
           Reason.SPACE_RUNNING_OUT,
           Reason.REPLICATION_FAILING,
+          Reason.STANDBY_NOT_FOLLOWING,
           Reason.CERTIFICATE_EXPIRING,
           Reason.BACKUP_STORAGE_FAILING,
           Reason.BACKUP_FAILING,
@@ -72,6 +75,7 @@ final class Summary {
           Reason.RESTORED,
           Reason.SITE_SPEC_DIFFERS,
           Reason.USERS_INHERITED,
+          Reason.TAKEOVER_BLOCKED,
           Reason.LIMITS_PENDING);
 
   /// How long a fault may last before it is `Stalled`, on which Flux fails a rollout immediately.

@@ -1,6 +1,7 @@
 package io.coxswain.operator.view;
 
 import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 
 /// The certificates that a user or cert-manager provides. The operator only reads them.
 ///
-/// @param secrets the existing Secrets that `spec.tls` names or has cert-manager write, by name
+/// @param secrets the existing Secrets that the spec names or has cert-manager write, by name
 /// @param pending cert-manager's reason for each Certificate that is not ready, by name
 public record CertificateSources(Map<String, SecretView> secrets, Map<String, String> pending) {
   /// The kind of cert-manager's resource.
@@ -28,9 +29,11 @@ public record CertificateSources(Map<String, SecretView> secrets, Map<String, St
   public static List<String> secretNames(ClusterNames names, StoreClusterSpec spec) {
     return Stream.concat(
             Stream.of(Plane.values()).flatMap(plane -> plane.sourceSecret(names, spec).stream()),
-            Stream.concat(
-                Optional.ofNullable(spec.tls()).map(TlsSpec::clientCASecretName).stream(),
-                joinSecret(spec).stream()))
+            Stream.of(
+                    Optional.ofNullable(spec.tls()).map(TlsSpec::clientCASecretName),
+                    joinSecret(spec),
+                    Optional.ofNullable(spec.standby()).map(StandbySpec::credentialsSecretName))
+                .flatMap(Optional::stream))
         .distinct()
         .toList();
   }

@@ -252,7 +252,7 @@ class StandbysTest {
     cluster.store =
         Serialization.unmarshal("prefixLimits: [{name: a, prefix: a/, keys: 9}]", StoreSpec.class);
     live(80);
-    assertThat(condition("Ready")).startsWith("True Standby");
+    assertThat(condition("Ready")).startsWith("True TakeoverBlocked");
     assertThat(cluster.users.state().users()).isEmpty();
     assertThat(cluster.tenants.stored).isEmpty();
 

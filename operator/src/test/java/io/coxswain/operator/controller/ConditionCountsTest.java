@@ -73,6 +73,7 @@ class ConditionCountsTest {
       assertThat(metrics.text())
           .contains(
               "{condition=\"ReplicationHealthy\",status=\"Unknown\"} 1",
+              "{condition=\"TakeoverReady\",status=\"Unknown\"} 1",
               "{condition=\"BackupReady\",status=\"Unknown\"} 0");
     }
   }

@@ -84,6 +84,7 @@ class ReasonTest {
       | `AuthReady` | Is authentication enabled, and do all users exist? | True; False, `NoAuth`, without `spec.auth` |
       | `BackupReady` | Is there a current backup to restore from? | True; False, `NoBackup`, without `spec.backup` |
       | `ReplicationHealthy` | Is the replicator running, and is a [standby](standby.md) current? Only with `spec.standby`. | True |
+      | `TakeoverReady` | [Could the standby take over](standby.md#could-the-standby-take-over) now? Only with `spec.standby`. | True |
       | `SitesHealthy` | Has this [site](sites.md) joined, does it reach the others, and is there an owner? Only with `spec.site`. | True |
       | `MembersUpToDate` | Does every member pod match the spec? | True |
       | `DataLossPossible` | Does a quorum recovery or an in-place restore await acknowledgement? | False |

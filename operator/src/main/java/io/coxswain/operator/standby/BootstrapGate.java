@@ -1,0 +1,81 @@
+package io.coxswain.operator.standby;
+
+import io.coxswain.api.standby.BootstrapVerdict;
+import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.StandbySpec;
+import io.coxswain.operator.backup.Standbys;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+/// Keeps a rebuilt site from starting as a second primary. The condition `ReplicationHealthy` holds
+/// the gate's state between reconciles.
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+public final class BootstrapGate {
+  /// Allows for a Secret, a DNS name or a route that appears together with the StoreCluster.
+  private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+
+  /// Also allows for pulling the replicator's image.
+  private static final Duration REPLICATOR_START_MAX = Duration.ofMinutes(3);
+
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  private BootstrapGate() {}
+
+  /// Why the members must not start yet; empty if they may.
+  public static Optional<Decision> check(ClusterView view) {
+    StandbySpec spec = view.spec().standby();
+    if (spec == null
+        || view.spec().startsAsStandby()
+        || view.hasFormed()
+        || !view.pods().isEmpty()
+        || !Standbys.checksRemote(view)) {
+      return Optional.empty();
+    }
+    BootstrapVerdict verdict =
+        Standbys.report(view)
+            .map(ReplicatorReport::getBootstrap)
+            .orElse(BootstrapVerdict.NOT_ASKED);
+    if (verdict == BootstrapVerdict.REMOTE_EMPTY) {
+      return Optional.empty();
+    }
+    // A later outage does not withdraw the response.
+    if (verdict == BootstrapVerdict.REMOTE_HAS_DATA
+        || since(view, Reason.REMOTE_HAS_DATA).isPresent()) {
+      return Optional.of(
+          new Decision.Blocked(
+              Reason.REMOTE_HAS_DATA,
+              "the cluster at %s holds data, so this one does not start as a second primary. Delete this StoreCluster, and create it with initialRole: Standby. To start it without that data, remove spec.standby"
+                  .formatted(String.join(", ", spec.remoteEndpoints()))));
+    }
+    boolean starting =
+        verdict == BootstrapVerdict.NOT_ASKED
+            && view.sources().secrets().containsKey(spec.credentialsSecretName());
+    Instant deadline =
+        since(view, Reason.CHECKING_REMOTE)
+            .orElse(view.now())
+            .plus(starting ? REPLICATOR_START_MAX : SILENCE_MAX);
+    return view.now().isBefore(deadline) && since(view, Reason.BOOTSTRAP_UNCHECKED).isEmpty()
+        ? Optional.of(
+            new Decision.Wait(
+                Reason.CHECKING_REMOTE,
+                "checking whether the other cluster of the pair holds data",
+                RECHECK))
+        : Optional.empty();
+  }
+
+  private static Optional<Instant> since(ClusterView view, Reason reason) {
+    return Stream.ofNullable(view.status().conditions())
+        .flatMap(List::stream)
+        .filter(found ->
+            found.type().equals("ReplicationHealthy") && found.reason().equals(reason.pascalCase()))
+        .findFirst()
+        .map(Condition::lastTransitionTime)
+        .map(Instant::parse);
+  }
+}

@@ -1,0 +1,87 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.api.standby.Obstacle;
+import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.coxswain.operator.backup.Standbys;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.standby.ReplicatorMessages;
+import io.coxswain.operator.standby.SpecDifferences;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+/// `TakeoverReady`: could the standby take over now? Only the standby's site can check its spec.
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+final class TakeoverReadyCheck implements ConditionCheck {
+  /// Long enough for a restart of a member or of the replicator.
+  private static final Duration UNKNOWN_MAX = Duration.ofMinutes(2);
+
+  @Override
+  public String type() {
+    return "TakeoverReady";
+  }
+
+  @Override
+  public boolean appliesTo(ClusterView view) {
+    return view.spec().standby() != null;
+  }
+
+  /// Whether an election or a restart can cause the obstacle.
+  static boolean mayPass(Obstacle obstacle) {
+    return obstacle.getKind() == Obstacle.Kind.UNREACHABLE
+        || obstacle.getKind() == Obstacle.Kind.BEHIND;
+  }
+
+  @Override
+  public Finding check(StatusInput input) {
+    ClusterView view = input.view();
+    Role role = Standbys.role(view).orElse(null);
+    if (role == null || view.spec().hibernates()) {
+      return Finding.unknown(
+          Reason.TAKEOVER_UNKNOWN, "the check starts when the cluster is available");
+    }
+    Optional<ReplicatorReport> report = Standbys.report(view).filter(ReplicatorReport::hasTakeover);
+    List<Obstacle> obstacles =
+        report.map(found -> found.getTakeover().getObstaclesList()).orElse(List.of());
+    Optional<String> differences =
+        role == Role.STANDBY ? SpecDifferences.describe(view) : Optional.empty();
+    String message =
+        Stream.concat(
+                obstacles.stream()
+                    .map(obstacle -> ReplicatorMessages.translate(view, obstacle.getMessage())),
+                differences.stream())
+            .collect(Collectors.joining(". Also, "));
+    if (differences.isPresent() || !obstacles.stream().allMatch(TakeoverReadyCheck::mayPass)) {
+      return Finding.no(Reason.TAKEOVER_BLOCKED, message);
+    }
+    if (!Standbys.checksRemote(view)) {
+      return Finding.unknown(Reason.TAKEOVER_UNKNOWN, "the takeover check needs version 0.4");
+    }
+    if (report.isEmpty()) {
+      return unconfirmed(
+          view, "the replicator has no result; see the condition ReplicationHealthy");
+    }
+    if (!obstacles.isEmpty()) {
+      return unconfirmed(view, message);
+    }
+    if (role != Role.STANDBY) {
+      return Finding.yes(
+          Reason.TAKEOVER_POSSIBLE,
+          "the standby could take over; its own condition also covers its users and limits");
+    }
+    return SpecDifferences.areKnown(view)
+        ? Finding.yes(Reason.TAKEOVER_POSSIBLE, "this cluster could take over")
+        : unconfirmed(view, "no leader has listed the users and limits");
+  }
+
+  private Finding unconfirmed(ClusterView view, String why) {
+    Earlier earlier = Earlier.of(view, type());
+    return earlier.hasStatus("False")
+            || (earlier.hasStatus("Unknown") && earlier.hasLasted(UNKNOWN_MAX))
+        ? Finding.no(Reason.TAKEOVER_BLOCKED, why)
+        : Finding.unknown(Reason.TAKEOVER_UNKNOWN, why);
+  }
+}
