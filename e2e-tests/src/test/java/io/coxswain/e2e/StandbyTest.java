@@ -77,7 +77,7 @@ class StandbyTest {
   /// The command of `docs/standby.md`.
   private static void copyCredentials(String site) {
     TestBed.type(
-        "kubectl get secret %1$s-user-replicator -o json | jq '{apiVersion, kind, data, metadata: {name: \"%1$s\"}}' | kubectl apply -f -"
+        "kubectl coxswain standby-credentials %1$s --secret %1$s | kubectl apply -f -"
             .formatted(site));
   }
 

@@ -37,6 +37,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       BackupCommand.class,
       RestoreCommand.class,
       HistoryCommand.class,
+      AddStandbyCommand.class,
+      StandbyCredentialsCommand.class,
       PromoteCommand.class,
       FenceCommand.class,
       LostWritesCommand.class,

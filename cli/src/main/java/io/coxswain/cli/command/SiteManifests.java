@@ -1,23 +1,15 @@
 package io.coxswain.cli.command;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
-import io.coxswain.client.ClientCredentials;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.SitesStatus;
-import io.coxswain.crd.v1alpha1.StoreCluster;
-import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.view.ClusterNames;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Generates the Secret and the StoreCluster with which a site joins a running cluster.
@@ -27,27 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param replicas the number of members, or null for the default
 record SiteManifests(
     Sites existing, ClusterNames names, SiteSpec wanted, @Nullable Integer replicas) {
-  /// The spec fields that mean the same in another Kubernetes cluster.
-  private static final List<String> PORTABLE =
-      List.of(
-          "/replicas",
-          "/version",
-          "/image/repository",
-          "/image/tag",
-          "/image/digest",
-          "/image/pullPolicy",
-          "/storage/size",
-          "/storage/retention",
-          "/timing",
-          "/store",
-          "/pod/resources",
-          "/update",
-          "/auth",
-          "/tls/authorityTrustDelay");
 
-  private static final List<String> CREDENTIALS =
-      List.of(
-          ClientCredentials.CA_CERTIFICATE, ClientCredentials.CERTIFICATE, ClientCredentials.KEY);
   private static final int ENDPOINTS_MAX = 16;
 
   static String secretName(ClusterNames names) {
@@ -59,20 +31,14 @@ record SiteManifests(
     requireRegistered();
     requireUnused();
     KubernetesSerialization format = cluster.client().getKubernetesSerialization();
-    ObjectNode resource = object(StoreCluster.class, names.name());
-    ObjectNode spec =
-        portableSpec(format.convertValue(existing.resource().getSpec(), JsonNode.class));
-    // Pin the version, because the new site's operator may have a different default.
-    Optional.ofNullable(KubernetesCluster.status(existing.resource()).version())
-        .map(VersionStatus::defaults)
-        .filter(_ -> spec.path("version").asText().isEmpty())
-        .ifPresent(defaults -> spec.put("version", defaults.version()));
+    Manifests manifests = new Manifests(cluster, names.namespace());
+    ObjectNode spec = manifests.portableSpec(existing.resource());
     if (replicas != null || wanted.role() == SiteSpec.Role.TIE_BREAKER) {
       spec.put("replicas", replicas == null ? 1 : replicas);
     }
     spec.set("site", format.convertValue(site(cluster.names()), JsonNode.class));
-    resource.set("spec", spec);
-    return format.asYaml(secret(cluster)) + format.asYaml(resource);
+    return manifests.secret(cluster.names().peerSecret(), secretName(names))
+        + manifests.storeCluster(names.name(), spec);
   }
 
   /// Until the first site has registered, its members may have URLs that only their own Kubernetes cluster resolves.
@@ -104,18 +70,6 @@ record SiteManifests(
     }
   }
 
-  private static ObjectNode portableSpec(JsonNode source) {
-    ObjectNode spec = JsonNodeFactory.instance.objectNode();
-    spec.putObject("tls");
-    for (String field : PORTABLE) {
-      JsonPointer path = JsonPointer.compile(field);
-      if (!source.at(path).isMissingNode()) {
-        spec.withObject(path.head()).set(path.last().getMatchingProperty(), source.at(path));
-      }
-    }
-    return spec;
-  }
-
   private SiteSpec site(ClusterNames existingNames) {
     List<String> endpoints =
         existing.status().knownMembers().stream()
@@ -128,29 +82,5 @@ record SiteManifests(
                 existing.own().peerCertificateName(), existingNames.peerHost()))
         .withJoin(new SiteSpec.Join(endpoints, secretName(names)))
         .withLeave(null);
-  }
-
-  private ObjectNode secret(KubernetesCluster cluster) {
-    String name = cluster.names().peerSecret();
-    Secret source = cluster.objects(Secret.class).withName(name).get();
-    if (source == null || !source.getData().keySet().containsAll(CREDENTIALS)) {
-      throw new UserError(
-          "the Secret %s is missing or incomplete. Wait until %s is Ready, then try again.",
-          name, cluster.title());
-    }
-    ObjectNode secret = object(Secret.class, secretName(names));
-    ObjectNode data = secret.putObject("data");
-    CREDENTIALS.forEach(key -> data.put(key, source.getData().get(key)));
-    return secret;
-  }
-
-  private ObjectNode object(Class<? extends HasMetadata> kind, String name) {
-    ObjectNode object =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("apiVersion", HasMetadata.getApiVersion(kind))
-            .put("kind", HasMetadata.getKind(kind));
-    object.putObject("metadata").put("name", name).put("namespace", names.namespace());
-    return object;
   }
 }

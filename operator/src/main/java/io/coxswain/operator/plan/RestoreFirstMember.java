@@ -14,6 +14,7 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
+import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.ClusterView;
@@ -123,7 +124,7 @@ final class RestoreFirstMember implements Rule {
     }
     return stopMembers(view, pod.filter(AuxiliaryPodView::hasSucceeded).isPresent())
         .or(() -> provideVolume(view))
-        .or(() -> pod.map(found -> checkRestorePod(restore, found)))
+        .or(() -> pod.map(found -> checkRestorePod(view, restore, found)))
         .orElseGet(() ->
             switch (source.get()) {
               case RestoreSource.Found found ->
@@ -190,7 +191,8 @@ final class RestoreFirstMember implements Rule {
         : Optional.empty();
   }
 
-  private static Decision checkRestorePod(RestoreStatus restore, AuxiliaryPodView helper) {
+  private static Decision checkRestorePod(
+      ClusterView view, RestoreStatus restore, AuxiliaryPodView helper) {
     if (helper.hasSucceeded()) {
       return end(restore, Phase.SUCCEEDED, helper.message());
     }
@@ -207,7 +209,11 @@ final class RestoreFirstMember implements Rule {
     }
     return helper.pod().running() || helper.message().isEmpty()
         ? hold(Restores.progress(helper))
-        : new Decision.Blocked(Reason.RESTORE_FAILING, helper.message());
+        : new Decision.Blocked(
+            Reason.RESTORE_FAILING,
+            view.spec().startsAsStandby()
+                ? ReplicatorMessages.translate(view, helper.message())
+                : helper.message());
   }
 
   /// Stops pods that started just before the ConfigMap named the restore, and so run the old

@@ -1,5 +1,6 @@
 package io.coxswain.operator.standby;
 
+import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.view.ClusterView;
 
 /// Rewrites the replicator's messages for the user of a StoreCluster.
@@ -7,9 +8,15 @@ import io.coxswain.operator.view.ClusterView;
 public final class ReplicatorMessages {
   private ReplicatorMessages() {}
 
-  /// Replaces flags with the fields that set them, and commands with those of the plugin.
+  /// Replaces directories with their Secrets, flags with their fields, and commands with those of the plugin.
   public static String translate(ClusterView view, String message) {
+    StandbySpec spec = view.spec().standby();
+    if (spec == null) {
+      return message;
+    }
     return message
+        .replace("/etc/coxswain/remote-credentials", "Secret " + spec.credentialsSecretName())
+        .replace("/etc/coxswain/credentials", "Secret " + view.names().operatorSecret())
         .replace("--remote-endpoints", "spec.standby.remoteEndpoints")
         .replace("--storage", "spec.standby.remoteBackups")
         .replace("--max-request-bytes", "spec.store.maxRequestBytes")

@@ -1,11 +1,13 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
+import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.assess.PlaintextExposure;
 import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.certificate.ProvidedCertificates;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.standby.CopiedCertificate;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.Plane;
 import java.time.Instant;
@@ -66,6 +68,10 @@ final class CertificatesReadyCheck implements ConditionCheck {
     if (unrenewed.isPresent()) {
       return expiring(view, unrenewed.get());
     }
+    Optional<String> copy = CopiedCertificate.expiryWarning(view);
+    if (copy.isPresent()) {
+      return Finding.no(Reason.CERTIFICATE_EXPIRING, copy.get());
+    }
     String valid =
         "the certificates are valid until %s and %s"
             .formatted(end.get().atZone(ZoneOffset.UTC).toLocalDate(), renewal(view));
@@ -100,9 +106,11 @@ final class CertificatesReadyCheck implements ConditionCheck {
       return "are not renewed while spec.paused is set";
     }
     String userProvided =
-        Stream.of(Plane.values())
-            .flatMap(
-                plane -> plane.source(view.spec()).map(CertificateSourceSpec::secretName).stream())
+        Stream.concat(
+                Stream.of(Plane.values())
+                    .flatMap(plane ->
+                        plane.source(view.spec()).map(CertificateSourceSpec::secretName).stream()),
+                Stream.ofNullable(view.spec().standby()).map(StandbySpec::credentialsSecretName))
             .distinct()
             .collect(Collectors.joining(" and "));
     return userProvided.isEmpty()

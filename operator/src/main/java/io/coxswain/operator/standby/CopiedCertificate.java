@@ -1,0 +1,37 @@
+package io.coxswain.operator.standby;
+
+import io.coxswain.crd.v1alpha1.StandbySpec;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.SecretView;
+/// The certificate for the other cluster. It is a copy, which no operator renews.
+import java.time.Duration;
+import java.util.Optional;
+
+public final class CopiedCertificate {
+  /// The other site's operator renews the original 40 days before it expires.
+  private static final Duration NOTICE = Duration.ofDays(30);
+
+  private CopiedCertificate() {}
+
+  /// Empty unless the certificate expires soon or has expired.
+  public static Optional<String> expiryWarning(ClusterView view) {
+    return Optional.ofNullable(view.spec().standby())
+        .map(StandbySpec::credentialsSecretName)
+        .flatMap(secret -> expiryWarning(view, secret));
+  }
+
+  private static Optional<String> expiryWarning(ClusterView view, String secret) {
+    return Optional.ofNullable(view.sources().secrets().get(secret))
+        .flatMap(SecretView::keyed)
+        .map(keyed -> keyed.certificate().getNotAfter().toInstant())
+        .filter(view.now().plus(NOTICE)::isAfter)
+        .map(expiry ->
+            "the certificate in Secret %s, which replication and fencing need, %s at %s. In the other site, run kubectl coxswain standby-credentials NAME --secret %s --target-namespace %s, and apply its output here"
+                .formatted(
+                    secret,
+                    view.now().isBefore(expiry) ? "expires" : "expired",
+                    expiry,
+                    secret,
+                    view.names().namespace()));
+  }
+}
