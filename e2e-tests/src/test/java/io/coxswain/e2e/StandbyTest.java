@@ -150,6 +150,10 @@ class StandbyTest {
     west.awaitReason("ReplicationHealthy", "StandbyNotFollowing");
     assertThat(plugin("promote east --yes --force").text()).contains("--unfence");
     assertThatThrownBy(() -> put("east", east, "late")).hasMessageContaining("is fenced");
+    TestBed.type(
+        "kubectl get events",
+        answer ->
+            answer.text().contains("ClusterPromoted") && answer.text().contains("ClusterFenced"));
     assertThat(plugin("lost-writes west").ok()).contains(" put lost");
   }
 

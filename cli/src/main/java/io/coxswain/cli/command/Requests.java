@@ -120,12 +120,18 @@ final class Requests {
             .withGenerateName(cluster.names().name() + "-" + verb + "-")
             .build());
     T created = cluster.client().resource(request).create();
+    boolean irrevocable =
+        request instanceof StoreTask task
+            && (task.getSpec().promote() != null || task.getSpec().fence() != null);
     terminal.printProgress(
-        "Submitted the request. To cancel it: kubectl delete %s %s -n %s"
-            .formatted(
-                created.getSingular(),
-                created.getMetadata().getName(),
-                cluster.names().namespace()));
+        irrevocable
+            ? "Submitted the StoreTask %s. Once it has started, deleting it does not stop it."
+                .formatted(created.getMetadata().getName())
+            : "Submitted the request. To cancel it: kubectl delete %s %s -n %s"
+                .formatted(
+                    created.getSingular(),
+                    created.getMetadata().getName(),
+                    cluster.names().namespace()));
     if (noWait) {
       terminal.out().println(created.getSingular() + "/" + created.getMetadata().getName());
     } else {

@@ -7,6 +7,7 @@ import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.event.RoleEvents;
 import io.coxswain.operator.event.TimingEvents;
 import io.coxswain.operator.metrics.Metric;
 import io.coxswain.operator.metrics.OperatorMetrics;
@@ -226,6 +227,8 @@ final class ReconcilePass {
     written.ifPresent(now -> observer.onStatusWritten(view.names(), now));
     written.ifPresent(
         _ -> TimingEvents.emit(events, subject(view), view.status().timing(), status.timing()));
+    written.ifPresent(
+        _ -> RoleEvents.emit(events, subject(view), view.status().standby(), status.standby()));
     if (written.isPresent() && !view.specProblems().isEmpty()) {
       LOG.atWarn().addKeyValue("reason", decision.text()).log("the StoreCluster spec is invalid");
     }

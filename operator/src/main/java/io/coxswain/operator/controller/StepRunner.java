@@ -146,6 +146,7 @@ final class StepRunner {
       case Step.DeleteVolume _ -> Optional.of(Reason.VOLUME_DELETED);
       case Step.AdoptVolume _ -> Optional.of(Reason.VOLUME_ADOPTED);
       case Step.StartRestore _ -> Optional.of(Reason.RESTORING);
+      case Step.ChangeUsers(var task) when task.forgets() -> Optional.of(Reason.USER_DELETED);
       case Step.LatchBirth _,
           Step.SetRestore _,
           Step.CreateFirstVolume _,

@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.api.standby.Obstacle;
 import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
@@ -47,6 +48,12 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     if (role == null || view.spec().hibernates()) {
       return Finding.unknown(
           Reason.REPLICATION_PENDING, "replication starts when the cluster is available");
+    }
+    if (Earlier.of(view, type()).hasReason(Reason.PRIMARY_NOT_FENCED)
+        && Standbys.report(view).filter(ReplicatorReport::hasLocal).isEmpty()) {
+      return Finding.no(
+          Reason.PRIMARY_NOT_FENCED,
+          "the previous primary is not known to be fenced; " + Standbys.unavailableMessage(view));
     }
     return Standbys.report(view)
         .map(report -> of(view, role, report))
@@ -97,7 +104,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
           "both clusters accept writes; check spec.standby.remoteEndpoints, and then, in the site"
               + " whose data you give up, run kubectl coxswain fence NAME");
     }
-    if (report.getLocal().getState().getPromotion().getMustFence()) {
+    if (mustFence(role, report)) {
       return Finding.no(
           Reason.PRIMARY_NOT_FENCED,
           "the previous primary is not fenced and may accept writes" + problem);
@@ -119,6 +126,14 @@ final class ReplicationHealthyCheck implements ConditionCheck {
         role == Role.PRIMARY
             ? "this cluster is the primary; the other cluster's status shows the lag"
             : "this cluster is the standby, and follows its primary");
+  }
+
+  /// A replicator that is waiting for the lost primary still reports its state from before the promotion.
+  private static boolean mustFence(Role role, ReplicatorReport report) {
+    StandbyState state = report.getLocal().getState();
+    boolean outdated = role == Role.PRIMARY && state.getRole() != StandbyState.Role.PRIMARY;
+    return state.getPromotion().getMustFence()
+        || (outdated && report.getLastRequest().getName().startsWith("force-"));
   }
 
   private Finding checkStandby(ClusterView view, ReplicatorReport report) {
