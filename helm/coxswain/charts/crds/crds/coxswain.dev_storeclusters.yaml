@@ -2039,6 +2039,14 @@ spec:
               standby:
                 description: "Role and replication lag. Absent without spec.standby."
                 properties:
+                  declaredUsers:
+                    description: "The users that spec.auth has listed since this cluster\
+                      \ became the primary. The operator deletes no others."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 256
+                    type: "array"
                   lagSeconds:
                     description: "In a standby, a forced promotion would lose at most\
                       \ the writes of this many seconds. Absent if unknown. It is\
@@ -2046,8 +2054,8 @@ spec:
                     type: "integer"
                   role:
                     description: "Primary: the cluster accepts writes. Standby: it\
-                      \ follows the other cluster. Fenced: the other cluster was promoted\
-                      \ by force, and this one must be created again."
+                      \ follows the other cluster. Fenced: the other cluster has taken\
+                      \ over, and this one must be created again."
                     enum:
                     - "Fenced"
                     - "Primary"

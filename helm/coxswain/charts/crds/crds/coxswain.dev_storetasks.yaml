@@ -70,6 +70,19 @@ spec:
                 required:
                 - "site"
                 type: "object"
+              fence:
+                description: "If both clusters of a pair are primaries, makes this\
+                  \ one reject writes. The other one does not receive its data."
+                properties:
+                  clusterId:
+                    description: "The cluster's status.clusterId, so that the task\
+                      \ has no effect in the other site."
+                    maxLength: 16
+                    minLength: 1
+                    type: "string"
+                required:
+                - "clusterId"
+                type: "object"
               finishImport:
                 description: "Switches over from the etcd in spec.import: etcd stops\
                   \ accepting writes, and this cluster starts accepting them."
@@ -105,9 +118,19 @@ spec:
                 description: "Makes this standby the primary, and the primary its\
                   \ standby. No write is lost unless force is set."
                 properties:
+                  acceptDifferences:
+                    description: "Whether to switch over although this cluster's spec\
+                      \ differs from the primary's users or limits. Users that it\
+                      \ lacks are kept. Default: false."
+                    type: "boolean"
                   force:
                     description: "Whether to promote without the primary. Its writes\
                       \ that were not replicated are lost. Default: false."
+                    type: "boolean"
+                  unfence:
+                    description: "With force: whether to promote this cluster although\
+                      \ it is fenced. All writes of its successor are lost. Default:\
+                      \ false."
                     type: "boolean"
                 type: "object"
               recoverQuorum:
@@ -347,12 +370,12 @@ spec:
             type: "object"
             x-kubernetes-validations:
             - message: "set exactly one of moveLeader, restart, replaceMember, recoverQuorum,\
-                \ restore, finishImport, promote, giveUpSite, takeOwnership and endTurn;\
-                \ use {} if it needs no settings, such as restart: {}"
+                \ restore, finishImport, promote, fence, giveUpSite, takeOwnership\
+                \ and endTurn; use {} if it needs no settings, such as restart: {}"
               rule: "[has(self.moveLeader), has(self.restart), has(self.replaceMember),\
                 \ has(self.recoverQuorum), has(self.restore), has(self.finishImport),\
                 \ has(self.promote), has(self.giveUpSite), has(self.takeOwnership),\
-                \ has(self.endTurn)].exists_one(named, named)"
+                \ has(self.endTurn), has(self.fence)].exists_one(named, named)"
             - message: "the spec of a StoreTask is immutable: delete the task and\
                 \ create a new one"
               rule: "self == oldSelf"

@@ -9,9 +9,6 @@ import io.coxswain.cli.cluster.UserError;
 import io.coxswain.client.ClientCredentials;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.VersionStatus;
-/// Copies the objects of a StoreCluster as YAML for another site.
-///
-/// @param namespace the namespace of the copies
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -19,6 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// Copies the objects of a StoreCluster as YAML for another site.
+///
+/// @param namespace the namespace of the copies
 record Manifests(KubernetesCluster cluster, String namespace) {
   /// The spec fields that mean the same in another Kubernetes cluster.
   private static final List<String> PORTABLE =

@@ -2,12 +2,12 @@ package io.coxswain.cli.command;
 
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
-/// The flags that describe the Secret with which the other cluster of a pair calls this one.
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
+/// The flags that describe the Secret with which the other cluster of a pair calls this one.
 final class StandbyCredentials {
   @Option(
       names = "--secret",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,12 @@ public record StandbyStatus(
     @JsonPropertyDescription(
             "The users that spec.auth has listed since this cluster became the primary. The"
                 + " operator deletes no others.")
-        @Nullable List<String> declaredUsers)
+        @Size(max = DECLARED_USERS_MAX)
+        @Nullable List<@Size(max = 253) String> declaredUsers)
     implements StandbyStatusBuilder.With {
+
+  /// Room for the users of several specs, while the removed ones await deletion.
+  public static final int DECLARED_USERS_MAX = 256;
 
   /// A status without users.
   ///

@@ -1,10 +1,10 @@
 package io.coxswain.operator.event;
 
 import io.coxswain.crd.v1alpha1.StandbyStatus;
-/// Emits an Event when `status.standby.role` changes, whichever site or tool caused it.
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import org.jspecify.annotations.Nullable;
 
+/// Emits an Event when `status.standby.role` changes, whichever site or tool caused it.
 public final class RoleEvents {
   private RoleEvents() {}
 

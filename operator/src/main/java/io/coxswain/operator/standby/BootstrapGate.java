@@ -9,13 +9,12 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
-/// Keeps a rebuilt site from starting as a second primary. The condition `ReplicationHealthy` holds
-/// the gate's state between reconciles.
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
+/// Keeps a rebuilt site from starting as a second primary. The condition `ReplicationHealthy` holds
+/// the gate's state between reconciles.
 public final class BootstrapGate {
   /// Allows for a Secret, a DNS name or a route that appears together with the StoreCluster.
   private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
@@ -70,8 +69,7 @@ public final class BootstrapGate {
   }
 
   private static Optional<Instant> since(ClusterView view, Reason reason) {
-    return Stream.ofNullable(view.status().conditions())
-        .flatMap(List::stream)
+    return Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
         .filter(found ->
             found.type().equals("ReplicationHealthy") && found.reason().equals(reason.pascalCase()))
         .findFirst()

@@ -3,10 +3,10 @@ package io.coxswain.operator.standby;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
-/// The certificate for the other cluster. It is a copy, which no operator renews.
 import java.time.Duration;
 import java.util.Optional;
 
+/// The certificate for the other cluster. It is a copy, which no operator renews.
 public final class CopiedCertificate {
   /// The other site's operator renews the original 40 days before it expires.
   private static final Duration NOTICE = Duration.ofDays(30);

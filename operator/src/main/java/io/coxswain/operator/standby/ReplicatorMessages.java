@@ -4,7 +4,6 @@ import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.view.ClusterView;
 
 /// Rewrites the replicator's messages for the user of a StoreCluster.
-
 public final class ReplicatorMessages {
   private ReplicatorMessages() {}
 

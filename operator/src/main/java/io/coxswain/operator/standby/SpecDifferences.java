@@ -4,12 +4,12 @@ import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.operator.tenant.TenantPlan;
 import io.coxswain.operator.user.InheritedUsers;
 import io.coxswain.operator.view.ClusterView;
-/// Compares a standby's spec with the replicated users and limits, which follow it after a
-// promotion.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+/// Compares a standby's spec with the replicated users and limits, which follow it after a
+/// promotion.
 public final class SpecDifferences {
   private SpecDifferences() {}
 

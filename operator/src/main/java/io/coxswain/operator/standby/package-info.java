@@ -1,5 +1,8 @@
-/// The safety checks of one cluster in a pair of a primary and a standby, as pure functions of the
-/// view. [SpecDifferences] guards a planned promotion, and [BootstrapGate] the start of a primary.
+/// **standby — the safety checks of one cluster in a pair of a primary and a standby.**
+///
+/// Job: check a bootstrap, a planned promotion and the copied certificate, from the view alone.
+/// Invariant: a cluster that has never responded delays a bootstrap only for a bounded time.
+/// Start reading at: [BootstrapGate].
 @NullMarked
 package io.coxswain.operator.standby;
 

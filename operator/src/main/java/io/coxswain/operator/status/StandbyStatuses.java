@@ -6,10 +6,10 @@ import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.user.InheritedUsers;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
-/// Computes `status.standby`.
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// Computes `status.standby`.
 final class StandbyStatuses {
   private StandbyStatuses() {}
 
@@ -20,7 +20,8 @@ final class StandbyStatuses {
       return null;
     }
     Role role = Standbys.role(view).orElse(null);
-    List<String> declared = InheritedUsers.declared(view);
+    List<String> declared =
+        InheritedUsers.declared(view).stream().limit(StandbyStatus.DECLARED_USERS_MAX).toList();
     return new StandbyStatus(
         role,
         Standbys.report(view)

@@ -9,12 +9,12 @@ import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.standby.SpecDifferences;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
-/// `TakeoverReady`: could the standby take over now? Only the standby's site can check its spec.
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// `TakeoverReady`: could the standby take over now? Only the standby's site can check its spec.
 final class TakeoverReadyCheck implements ConditionCheck {
   /// Long enough for a restart of a member or of the replicator.
   private static final Duration UNKNOWN_MAX = Duration.ofMinutes(2);

@@ -6,12 +6,12 @@ import io.coxswain.api.standby.TakeoverReport;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
-/// Resolves a conflict of two primaries in favor of the other cluster.
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
+/// Resolves a conflict of two primaries in favor of the other cluster.
 record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskAct {
 
   @Override

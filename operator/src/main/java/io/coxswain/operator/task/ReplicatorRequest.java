@@ -6,16 +6,16 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
-/// A task's request to the replicator.
-///
-/// @param name identifies the request, and its prefix selects the operation
-/// @param operation its name in messages
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
+/// A task's request to the replicator.
+///
+/// @param name identifies the request, and its prefix selects the operation
+/// @param operation its name in messages
 record ReplicatorRequest(String name, String operation) {
 
   /// Empty until the replicator has reached the members.

@@ -4,11 +4,6 @@ import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.storeclient.AuthState;
-/// The users that a cluster has from the other cluster of its pair, and that its own spec lacks.
-///
-/// The status records the opposite: the users that the operator may delete. A user is therefore
-// also
-/// kept if it arrives just before a promotion, or if the status is lost.
 import io.coxswain.operator.storeclient.Permission;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
@@ -18,6 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The users that a cluster has from the other cluster of its pair, and that its own spec lacks.
+///
+/// The status records the opposite: the users that the operator may delete. A user is therefore
+/// also kept if it arrives just before a promotion, or if the status is lost.
 public final class InheritedUsers {
   private InheritedUsers() {}
 

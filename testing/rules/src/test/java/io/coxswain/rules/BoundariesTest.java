@@ -142,6 +142,7 @@ class BoundariesTest {
                 "io.coxswain.operator.decision..",
                 "io.coxswain.operator.operation..",
                 "io.coxswain.operator.site..",
+                "io.coxswain.operator.standby..",
                 "io.coxswain.operator.task..",
                 "io.coxswain.operator.plan..")
             .should()

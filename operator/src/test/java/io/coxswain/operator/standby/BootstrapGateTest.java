@@ -1,0 +1,73 @@
+package io.coxswain.operator.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.standby.BootstrapVerdict;
+import io.coxswain.api.standby.PairState;
+import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.view.CertificateSources;
+import io.coxswain.operator.view.SecretView;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BootstrapGateTest {
+  private final PairScenario pair = new PairScenario();
+  private final ModelCluster cluster = pair.cluster;
+
+  @Test
+  void remoteDataStopsANewPrimaryUntilItLeavesThePair() {
+    pair.observe(
+        PairScenario.report(PairState.UNKNOWN).setBootstrap(BootstrapVerdict.REMOTE_HAS_DATA));
+    pair.observe(ReplicatorReport.newBuilder().setBootstrap(BootstrapVerdict.REMOTE_SILENT));
+    pair.after(Duration.ofHours(1));
+    assertThat(pair.condition("Stalled")).startsWith("True RemoteHasData");
+    assertThat(cluster.pods).isEmpty();
+
+    cluster.helpers.standby = null;
+    assertThat(pair.world.settle()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_ASKED, other, 60", "NOT_ASKED, east, 180", "REMOTE_SILENT, east, 60"})
+  void silenceDelaysTheStartAndIsReportedUntilTheFirstContact(
+      BootstrapVerdict verdict, String secret, int seconds) {
+    cluster.sources = new CertificateSources(Map.of(secret, new SecretView(Map.of())), Map.of());
+    pair.observe(ReplicatorReport.newBuilder().setBootstrap(verdict));
+    pair.after(Duration.ofSeconds(seconds - 35));
+    assertThat(cluster.helpers.deployed).startsWith("standby", "run");
+    assertThat(cluster.pods).isEmpty();
+
+    pair.after(Duration.ofSeconds(20));
+    assertThat(pair.condition("Ready")).startsWith("True BootstrapUnchecked");
+    pair.observe(PairScenario.report(PairState.TWO_PRIMARIES));
+    assertThat(pair.condition("ReplicationHealthy")).startsWith("False TwoPrimaries");
+  }
+
+  @Test
+  void aDeletedStatefulSetIsRecreated() {
+    pair.start(Role.PRIMARY);
+    pair.observe(
+        PairScenario.report(PairState.FOLLOWING).setBootstrap(BootstrapVerdict.REMOTE_HAS_DATA));
+    assertThat(
+            BootstrapGate.check(
+                ModelViews.of(cluster).withStatefulSet(Optional.empty()).withPods(new TreeMap<>())))
+        .isEmpty();
+  }
+
+  @Test
+  void anOlderReplicatorIsNotAwaited() {
+    cluster.version = "0.3.0";
+    pair.observe(ReplicatorReport.newBuilder().setCaughtUp(true));
+    assertThat(pair.condition("ReplicationHealthy")).startsWith("True");
+    pair.after(Duration.ofHours(1));
+    assertThat(pair.condition("TakeoverReady")).startsWith("Unknown");
+  }
+}

@@ -1,0 +1,124 @@
+package io.coxswain.operator.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.standby.PairState;
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.coxswain.operator.model.ModelCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PromotionTest {
+  private static final String SHOP =
+      "users: [{name: shop, permissions: [{prefix: s/}], limits: {keys: 9}}]";
+
+  private final PairScenario pair = new PairScenario();
+  private final ModelCluster cluster = pair.cluster;
+
+  private void inheritShop(String ownAuth) {
+    pair.auth(SHOP);
+    pair.start(Role.STANDBY);
+    pair.auth(ownAuth);
+    pair.run();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          users: []                                                            | lacks shop
+          enabled: false                                                       | spec.auth.enabled differs
+          users: [{name: shop, permissions: [{prefix: s/, access: Read}]}]     | shop would lose permissions
+          users: [{name: shop, permissions: [{prefix: s/}], login: Password}]  | a password and a certificate
+          users: [{name: shop, permissions: [{prefix: s/}]}]                   | removing the limits of user shop
+          """)
+  void aDifferenceIsReportedAndNeedsConsent(String auth, String difference) {
+    inheritShop(auth);
+    assertThat(pair.condition("TakeoverReady")).startsWith("False").contains(difference);
+    assertThat(pair.task("promote: {}")).startsWith("REJECTED").contains(difference);
+    assertThat(cluster.helpers.switches).isEmpty();
+    assertThat(pair.task("promote: {acceptDifferences: true}")).startsWith("RUNNING");
+  }
+
+  @Test
+  void anEqualSpecNeedsNoConsent() {
+    inheritShop(SHOP);
+    assertThat(pair.condition("TakeoverReady")).startsWith("True");
+    assertThat(pair.task("promote: {}")).startsWith("RUNNING");
+  }
+
+  @Test
+  void noDifferenceStopsAForcedPromotion() {
+    inheritShop("users: []");
+    assertThat(pair.task("promote: {force: true}")).startsWith("RUNNING");
+  }
+
+  @Test
+  void anInheritedUserStaysUntilItIsListedAndRemoved() {
+    inheritShop("users: []");
+    pair.become(Role.PRIMARY);
+    cluster.status = cluster.status.withStandby(null);
+    pair.after(Duration.ofHours(1));
+    cluster.helpers.standby = null;
+    pair.run();
+    assertThat(cluster.users.state().users()).containsKey("shop");
+    assertThat(cluster.tenants.stored).hasSize(1);
+    assertThat(pair.condition("Ready")).startsWith("True UsersInherited").contains("shop");
+
+    pair.auth(SHOP);
+    pair.run();
+    pair.auth("users: []");
+    pair.run();
+    assertThat(cluster.users.state().users()).doesNotContainKey("shop");
+    assertThat(cluster.status.standby()).isNull();
+  }
+
+  @Test
+  void aClusterWithoutAuthKeepsAuthenticationWhenItLeavesThePair() {
+    inheritShop(SHOP);
+    cluster.auth = null;
+    pair.become(Role.PRIMARY);
+    cluster.helpers.standby = null;
+    pair.run();
+    assertThat(cluster.users.state().summary().enabled()).isTrue();
+    assertThat(cluster.users.state().users()).containsKey("shop");
+  }
+
+  @Test
+  void aPrimaryDeletesAUserOfItsOwnSpec() {
+    pair.auth(SHOP);
+    pair.start(Role.PRIMARY);
+    pair.auth("users: []");
+    pair.run();
+    assertThat(cluster.users.state().users()).doesNotContainKey("shop");
+    assertThat(cluster.tenants.stored).isEmpty();
+  }
+
+  @Test
+  void aFencedClusterNeedsForceAndUnfence() {
+    pair.start(Role.FENCED);
+    assertThat(pair.task("promote: {force: true}")).startsWith("REJECTED").contains("--unfence");
+    assertThat(pair.task("promote: {unfence: true}")).startsWith("REJECTED");
+    assertThat(pair.task("promote: {force: true, unfence: true}")).startsWith("RUNNING");
+    assertThat(cluster.helpers.switches).containsOnly("force-unfence-uid-of-t2");
+  }
+
+  @Test
+  void onlyTheNamedOneOfTwoPrimariesIsFenced() {
+    pair.start(Role.PRIMARY);
+    String fence = "fence: {clusterId: '%s'}".formatted(cluster.status.clusterId());
+    assertThat(pair.task(fence)).startsWith("REJECTED");
+    pair.observe(PairScenario.report(PairState.TWO_PRIMARIES));
+    assertThat(pair.condition("Ready")).startsWith("True TwoPrimaries");
+    assertThat(pair.task("fence: {clusterId: other}")).startsWith("REJECTED");
+    assertThat(pair.task(fence)).startsWith("RUNNING");
+    assertThat(cluster.helpers.switches).containsOnly("fence-uid-of-t2");
+
+    cluster.helpers.switches.clear();
+    pair.observe(PairScenario.report(PairState.UNKNOWN).clearTakeover());
+    assertThat(cluster.helpers.switches).as("with release 0.3").isEmpty();
+  }
+}
