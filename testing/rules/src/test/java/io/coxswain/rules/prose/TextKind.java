@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 enum TextKind {
   MARKDOWN(".*\\.md"),
   PACKAGE_INFO(".*/package-info\\.java"),
-  JAVA_STRINGS("(?!testing/|e2e-tests/).*/src/main/java/.*\\.java"),
+  JAVA("(?!testing/|e2e-tests/).*/src/main/java/.*\\.java"),
   MANIFEST("crds/[^/]*\\.yaml|deploy/examples/.*|helm/(?!.*/crds/).*\\.(yaml|json|txt|tpl)"),
   SCRIPT("deploy/local/(.*\\.sh|[a-z]+)");
 
@@ -17,7 +17,7 @@ enum TextKind {
 
   private static final Pattern CODE_OR_LINK =
       Pattern.compile("`[^`\n]+`|\\]\\([^)\\s]+\\)|https?://\\S+");
-  private static final Pattern JAVADOC_REFERENCE = Pattern.compile("\\[\\w+\\]");
+  private static final Pattern JAVADOC_REFERENCE = Pattern.compile("\\[[\\w#.]+(\\([^)]*\\))?\\]|@param \\w+");
   private static final Pattern YAML_KEY = Pattern.compile("(?m)^[ -]*[\\w\"]+:");
   private static final Pattern SHELL_COMMENT = Pattern.compile("(?m)(^|[ \t])#( .*)?$");
 
@@ -41,7 +41,7 @@ enum TextKind {
         switch (this) {
           case MARKDOWN -> content;
           case PACKAGE_INFO -> hide(JAVADOC_REFERENCE, content.replace("///", "   "));
-          case JAVA_STRINGS -> JavaStrings.sentences(content);
+          case JAVA -> hide(JAVADOC_REFERENCE, JavaText.sentences(content));
           case MANIFEST -> hide(YAML_KEY, content);
           case SCRIPT -> hide(SHELL_COMMENT, content);
         };

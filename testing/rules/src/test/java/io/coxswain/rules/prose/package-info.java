@@ -1,4 +1,4 @@
-/// **Checks that documentation and user-visible strings use standard terms.**
+/// **Checks that documentation, comments and user-visible strings use standard terms.**
 ///
 /// The lists are plain files in `testing/rules/prose`: `terms.txt` applies to all text, `history.txt`
 /// to documentation, and `exceptions.txt` allows single uses. `TextKind` selects the files and the

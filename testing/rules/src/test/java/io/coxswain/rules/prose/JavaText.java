@@ -3,14 +3,15 @@ package io.coxswain.rules.prose;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/// Finds the string literals of a Java source file.
-final class JavaStrings {
+/// Finds the comments and string literals of a Java source file.
+final class JavaText {
   private static final String TEXT_BLOCK = "\"\"\"";
   private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
-  private JavaStrings() {}
+  private JavaText() {}
 
-  /// Hides everything but the literals that contain a space. The others are names, such as log keys.
+  /// Hides everything but line comments and the literals that contain a space. Other literals are
+  /// names, such as log keys.
   /// Concatenated literals read as one, because the formatter splits long messages.
   static String sentences(String source) {
     char[] text = new char[source.length()];
@@ -20,7 +21,12 @@ final class JavaStrings {
     while (at < source.length()) {
       char c = source.charAt(at);
       if (source.startsWith("//", at)) {
-        at = after(source, "\n", at);
+        int end = after(source, "\n", at);
+        source.substring(at, end).replace("///", "   ").replace("//", "  ").getChars(0, end - at, text, at);
+        // The indentation of the next line must not split a phrase.
+        for (at = end; source.startsWith(" ", at); at++) {
+          text[at] = ' ';
+        }
       } else if (source.startsWith("/*", at)) {
         at = after(source, "*/", at + 2);
       } else if (c == '\'') {
