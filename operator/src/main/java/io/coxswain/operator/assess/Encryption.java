@@ -59,8 +59,9 @@ public final class Encryption {
                 : requested);
   }
 
-  /// The members' transport when they last ran; empty if no PVC says. The lowest ordinal decides, because a higher one may be
-  /// the retained PVC of a member that was removed long ago.
+  /// The transport that the members last ran with, as recorded on their PVCs; empty if no PVC
+  /// records one. The PVC with the lowest ordinal decides, because a higher one may be the retained
+  /// PVC of a member that was removed long ago.
   public static Optional<Transport> recorded(ClusterView view) {
     return view.volumes().values().stream()
         .sorted(Comparator.comparing(volume -> view.names().ordinal(volume.pod()).orElseThrow()))

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /// A client Service that accepts plaintext connections from outside Kubernetes.
 ///
 /// @param type `LoadBalancer` or `NodePort`
-/// @param unrestricted it is a load balancer, and the spec has nothing that keeps the internet out
+/// @param unrestricted whether the Service is a load balancer that neither a NetworkPolicy nor an
+///     annotation shields from the internet
 public record PlaintextExposure(String type, boolean unrestricted) {
   private static final String LOAD_BALANCER = "LoadBalancer";
 
@@ -25,7 +26,8 @@ public record PlaintextExposure(String type, boolean unrestricted) {
     return Optional.of(new PlaintextExposure(type, type.equals(LOAD_BALANCER) && !restricted));
   }
 
-  /// Each provider has its own annotation for an internal load balancer, with the word in the key or as the value.
+  /// Whether an annotation makes the load balancer internal or limits its source ranges. Each cloud
+  /// provider has its own annotation, with `internal` at the end of the key or as the value.
   private static boolean isInternal(ClientServiceSpec service) {
     return Stream.ofNullable(service.annotations())
         .flatMap(annotations -> annotations.entrySet().stream())

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Explains why the operator leaves a cluster alone whose spec an older CRD has pruned.
+/// Explains that the operator makes no changes to a cluster because an older CRD has pruned fields
+/// from its spec.
 public final class PrunedFields {
   private PrunedFields() {}
 
-  /// Empty if no field was pruned. The CRD's rules look for a field's name in this message, and
-  /// then accept that field on an existing cluster.
+  /// A message that names the pruned fields; empty if there are none. The CRD's validation rules
+  /// read this message: they allow a field that it names to be set again on an existing cluster.
   public static Optional<String> describe(ClusterView view) {
     List<String> pruned = view.specFields().pruned();
     if (pruned.isEmpty()) {

@@ -3,11 +3,11 @@ package io.coxswain.operator.assess;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// Why a StoreCluster must not act as the site that its spec names.
+/// Finds the reasons why a StoreCluster must not act as the site in its `spec.site`.
 public final class SiteConflicts {
   private SiteConflicts() {}
 
-  /// Another StoreCluster has registered this site's name, or has the same pod names.
+  /// A message if another StoreCluster has registered this site's name or has the same pod names.
   public static Optional<String> nameTaken(ClusterView view) {
     String name = Sites.name(view);
     return view.sites()
@@ -41,7 +41,8 @@ public final class SiteConflicts {
                 .formatted(site.getName()));
   }
 
-  /// A StoreCluster that has adopted the site's volumes is its successor.
+  /// Whether a PVC holds a member's data. A recreated StoreCluster that has adopted the site's PVCs
+  /// may take over the site's registration.
   private static boolean hasData(ClusterView view) {
     return view.volumes().values().stream().anyMatch(volume -> volume.memberId().isPresent());
   }

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The one site whose spec sets what all sites share: users, limits, timing, quota and backups.
+/// Identifies the owner site, whose spec defines the settings that all sites share: users, limits,
+/// timing, quota and backups.
 public final class SiteOwner {
   private SiteOwner() {}
 
@@ -48,7 +49,8 @@ public final class SiteOwner {
         .map(Coordination::getSettings);
   }
 
-  /// The record with the settings of this site's spec.
+  /// Returns a copy of the sites' shared record with the owner settings taken from this site's
+  /// spec.
   public static SiteRecord publish(ClusterView view, SiteRecord record) {
     return record.with(
         record.content().getSettings().toBuilder()
@@ -76,7 +78,8 @@ public final class SiteOwner {
         .toList();
   }
 
-  /// Each site has its own backup storage, so only the presence of backups counts.
+  /// Fingerprints of the owner-controlled spec fields, by field name. For `spec.backup` only its
+  /// presence counts, because each site has its own backup storage.
   private static Map<String, String> fingerprints(StoreClusterSpec spec) {
     Map<String, String> all = new TreeMap<>();
     Optional.ofNullable(spec.auth()).ifPresent(auth -> all.put("spec.auth", Fingerprint.of(auth)));

@@ -11,7 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The sites of a cluster and their members: from the confirmed leader, or else as the status remembers them.
+/// Derives the sites of a cluster and their members from the confirmed leader's report, or from the
+/// status if there is no confirmed leader.
 public final class Sites {
   private Sites() {}
 
@@ -59,7 +60,7 @@ public final class Sites {
     return members(view).stream().filter(member -> name(view).equals(member.site())).toList();
   }
 
-  /// The members that have published another site.
+  /// The members that belong to another site, according to the site name that they have published.
   public static List<SitesStatus.Member> remoteMembers(ClusterView view) {
     return members(view).stream()
         .filter(member -> member.site() != null && !name(view).equals(member.site()))
@@ -83,7 +84,8 @@ public final class Sites {
         .toList();
   }
 
-  /// The listed members that belong neither to this StoreCluster nor to another site. A new learner has not published its site yet.
+  /// The listed members that belong neither to this StoreCluster nor to another site. With
+  /// `spec.site`, learners are excluded, because a new learner has not published its site yet.
   public static List<MemberReport.Listed> unmanagedMembers(ClusterView view) {
     return view.membersElsewhere().stream()
         .filter(member ->

@@ -52,13 +52,14 @@ public final class WantedSpace {
     return isNearlyFull(view, fitting) ? Math.max(fitting, Math.min(inForce, ceiling)) : fitting;
   }
 
-  /// The quota in a member's flags. It applies from the member's start until the operator sets the exact one, and the pod template outlasts
-  /// an expansion, so it allows for the size in the spec.
+  /// The quota in a member's flags, which applies from the member's start until the operator sets
+  /// the exact quota. It allows for the volume size in the spec, because the pod template stays in
+  /// use after the volumes have expanded.
   public static long startQuotaBytes(ClusterView view) {
     return Math.max(quotaBytes(view), quotaBytes(view, volumeBytes(view)));
   }
 
-  /// The quota by this spec alone, which does not change with the members' responses.
+  /// The quota derived only from the spec, so that it does not vary with the members' responses.
   public static long specQuotaBytes(ClusterView view) {
     return quotaBytes(specQuota(view), volumeBytes(view));
   }

@@ -7,8 +7,9 @@ import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
 import java.util.Optional;
 
-/// The snapshot schedule in force. The API server checks only the shape of `backup.schedule`, so a typo can reach the operator. It must stop
-/// neither the backups nor any other work, such as repairs and certificate renewal.
+/// Determines the effective snapshot schedule. The API server checks only the shape of
+/// `backup.schedule`, so an invalid schedule can reach the operator. That must not stop backups or
+/// any other work, such as repairs and certificate renewal.
 public final class BackupSchedule {
   private static final String FLAG = "--schedule=";
 

@@ -30,7 +30,8 @@ public final class RestoreTime {
     }
   }
 
-  /// Why the cluster's own backups cannot cover the requested time; empty if they may. Only the restore pod can tell for certain.
+  /// An error message if the requested time precedes the cluster's oldest backup. An empty result
+  /// does not prove that the backups cover the time: only the restore pod can tell.
   public static Optional<String> beforeOldestBackup(ClusterView view, RestoreSpec spec) {
     Optional<Instant> oldest =
         Backups.report(view)

@@ -50,7 +50,8 @@ public final class Restores {
         .isPresent();
   }
 
-  /// The ID of the restore that the bootstrap waits for, which changes with each correction of the spec; empty if there is none.
+  /// The ID of the restore that the bootstrap waits for; empty if there is none. The ID is derived
+  /// from the spec, so correcting the spec starts a new restore.
   public static Optional<String> bootstrapRestoreId(ClusterView view) {
     StoreClusterSpec spec = view.spec();
     boolean waits =
@@ -85,7 +86,8 @@ public final class Restores {
     return auth.judgesCallers() ? "lock" : "lock-and-off";
   }
 
-  /// Empty only if the restore is known to be cancelled: its StoreTask is gone, or the spec has changed.
+  /// The source of a restore. It is empty only if the restore is known to be cancelled, because its
+  /// StoreTask is gone or the spec has changed.
   public static Optional<RestoreSource> source(ClusterView view, RestoreStatus restore) {
     if (restore.taskUid() != null) {
       if (view.tasks().isEmpty()) {

@@ -55,7 +55,8 @@ public final class Staging {
     return pod.hasSucceeded() || needsStoppedMember(pod);
   }
 
-  /// The image of release 0.2 fetches and checks the backup, but then refuses to write next to a running member.
+  /// Whether the restore pod failed because the member is running. The image of release 0.2 fetches
+  /// and checks the backup, but then refuses to write to a data directory that is in use.
   public static boolean needsStoppedMember(AuxiliaryPodView pod) {
     return !pod.hasSucceeded() && pod.message().endsWith("[DATA_DIR_IN_USE]");
   }
@@ -73,7 +74,8 @@ public final class Staging {
         && pod.unchangedFor().compareTo(pod.message().isEmpty() ? PENDING_MAX : BLOCKED_MAX) >= 0;
   }
 
-  /// Whether the first member has moved to another node, where it cannot attach its volume while this pod has it.
+  /// Whether the first member has moved to a different node from the restore pod. The member cannot
+  /// attach its volume there while the restore pod uses it.
   public static boolean isOnWrongNode(ClusterView view, AuxiliaryPodView pod) {
     Optional<String> node = firstMember(view).flatMap(PodView::node);
     return node.isPresent() && pod.pod().node().isPresent() && !node.equals(pod.pod().node());

@@ -38,7 +38,7 @@ public final class Standbys {
     return rejectsWrites(view) || (view.spec().standby() != null && view.spec().auth() == null);
   }
 
-  /// Empty if the replicator does not respond.
+  /// The replicator's report, or empty if it does not respond.
   public static Optional<ReplicatorReport> report(ClusterView view) {
     return view.helpers()
         .activePod(AuxiliaryPod.REPLICATOR)

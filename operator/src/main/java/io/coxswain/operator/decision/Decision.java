@@ -11,7 +11,7 @@ public sealed interface Decision {
   /// A change is in progress. Reconcile again after `recheck`, or on the next event.
   record Wait(Reason reason, String message, Duration recheck) implements Decision {}
 
-  /// Only a person, or another cluster's owner, can remove the cause.
+  /// No progress is possible until a user, or the owner of another cluster, removes the cause.
   record Blocked(Reason reason, String message) implements Decision {}
 
   /// The cluster matches its spec.

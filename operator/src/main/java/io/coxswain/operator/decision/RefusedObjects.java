@@ -53,7 +53,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
 
   private static boolean dependsOn(Situation situation, Step step, String kind) {
     return switch (step) {
-      // A cluster without a PDB is better than no cluster, but one without access control is not.
+      // These steps need every object except the PDB: a cluster may run without a PDB, but not
+      // without access control.
       case Step.CreateStatefulSet _, Step.DeleteStatefulSet _, Step.OrphanPods _ ->
           !kind.equals("PodDisruptionBudget");
       // The replacement pod needs these objects to start.

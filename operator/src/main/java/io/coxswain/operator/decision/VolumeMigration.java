@@ -51,8 +51,8 @@ public final class VolumeMigration {
     }
     boolean spare = members.containsKey(view.names().pod(replicas));
     List<String> wanted = view.names().pods(replicas);
-    // A Terminating PVC needs the extra copy even while a size that is too small blocks the
-    // migration.
+    // A Terminating PVC needs the extra member even if the migration is blocked because
+    // `spec.storage.size` is too small.
     boolean terminating = wanted.stream().anyMatch(pod -> TerminatingVolumes.isUsedBy(view, pod));
     return (spare && !areAllVoters(members, wanted)) || terminating || isDue(view)
         ? replicas + 1

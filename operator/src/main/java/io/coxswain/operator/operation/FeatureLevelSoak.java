@@ -21,8 +21,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The soak time between a rolling update and raising the feature level. Its start is read from the status alone, so it survives a restart of
-/// the operator, and it never ends if an outdated CRD drops the field.
+/// Tracks the soak time between a rolling update and raising the feature level. The start time is
+/// read only from the status, so the soak survives an operator restart. If an outdated CRD drops
+/// that field, the soak never ends.
 public final class FeatureLevelSoak {
   private static final Duration DEFAULT_SOAK = Duration.ofHours(24);
 
@@ -39,8 +40,9 @@ public final class FeatureLevelSoak {
     return soaked && obstacle(view).isEmpty() ? nextLevel(view) : Optional.empty();
   }
 
-  /// Whether the status says that the level is being raised. The request is sent only then, so that a rollback is refused even if both its
-  /// response and the leader are lost.
+  /// Whether the status records that the level is being raised. The operator requests the raise
+  /// only after that, so that it refuses a rollback even if the response is lost and the leader
+  /// becomes unavailable.
   public static boolean isAnnounced(ClusterView view) {
     return FeatureLevels.recorded(view)
         .filter(level -> Boolean.TRUE.equals(level.raising()))
@@ -52,7 +54,8 @@ public final class FeatureLevelSoak {
     Optional<FeatureLevelStatus> before =
         Optional.ofNullable(view.status().version()).map(VersionStatus::featureLevel);
     boolean hasLeader = view.confirmedLeader().isPresent();
-    // Without a leader, a member that lags could report an outdated level as the first one.
+    // Record the first level only with a confirmed leader, because a lagging member could report an
+    // outdated one.
     if (view.unexpectedClusterId().isPresent() || (!hasLeader && before.isEmpty())) {
       return before.orElse(null);
     }
@@ -75,7 +78,7 @@ public final class FeatureLevelSoak {
         .flatMap(current -> FeatureLevels.supported(view).filter(supported -> supported > current));
   }
 
-  /// The recorded start, unless the soak time has to start again.
+  /// The start time of the soak from the status; empty if the soak must start again.
   private static Optional<Instant> start(ClusterView view) {
     return FeatureLevels.recorded(view)
         .filter(level -> nextLevel(view).filter(next -> next.equals(level.supported())).isPresent())
@@ -126,7 +129,8 @@ public final class FeatureLevelSoak {
     return Rollout.of(view).isComplete() && FeatureLevels.allRespond(view);
   }
 
-  /// Why a soaked level is not raised yet. The texts name no member, so that they rarely change.
+  /// The unmet condition for raising the level after the soak. The texts name no member, so that
+  /// the status rarely changes.
   private static Optional<String> obstacle(ClusterView view) {
     if (view.spec().changesStopped()) {
       return Optional.of("spec.paused is false");

@@ -14,7 +14,8 @@ import java.util.Optional;
 public final class FreshVolume {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
-  /// Four times a member's termination grace period.
+  /// How long a terminating pod must be unresponsive before its node is presumed gone: four times a
+  /// member's termination grace period.
   private static final Duration NODE_GONE_AFTER = Duration.ofMinutes(2);
 
   private FreshVolume() {}

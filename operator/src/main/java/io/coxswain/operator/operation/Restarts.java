@@ -21,7 +21,7 @@ import java.util.Optional;
 public final class Restarts {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
-  /// How much longer than `minStableSeconds` the leader waits for a warm successor.
+  /// How long, beyond `minStableSeconds`, the leader transfer waits for the target's JIT warm-up.
   private static final Duration WARM_UP_WAIT = Duration.ofSeconds(10);
 
   private Restarts() {}

@@ -9,7 +9,8 @@ import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Reports a source of certificates that can't be used. Members that have certificates keep them, so nothing else waits for it.
+/// Reports an unusable certificate source. Later rules still run, because members keep the
+/// certificates that they already have.
 final class AwaitCertificates implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 

@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Sets, changes and removes the limits of the spec, one tenant at a time. It comes after all repairs and updates, so it never delays them.
-/// While the cluster cannot have limits yet it decides nothing, and `SpecAccepted` explains why.
+/// Sets, changes and removes tenant limits to match the spec, one tenant at a time. This rule runs
+/// after all repairs and updates, so it never delays them. It returns no decision while the cluster
+/// does not support limits yet; the `SpecAccepted` condition explains why.
 final class ManageLimits implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 

@@ -30,7 +30,8 @@ final class PlaceLeader implements Rule {
     return situation
         .view()
         .confirmedLeader()
-        // The store chooses the leader's site.
+        // Leave a leader in another site alone, because the members choose the leader's site
+        // themselves.
         .filter(_ -> situation.view().sites().remoteLeader().isEmpty())
         .flatMap(leader ->
             LeaderTransfer.localSuccessor(

@@ -7,7 +7,7 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.event.Reason;
 import java.util.Optional;
 
-/// Asks for a valid backup schedule, without holding up any other rule.
+/// Reports an invalid backup schedule, without blocking any other rule.
 final class ReportInvalidSchedule implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {

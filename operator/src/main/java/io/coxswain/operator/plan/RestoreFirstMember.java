@@ -26,12 +26,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Carries out the restore in `status.restore`. At bootstrap it is retried indefinitely, and starts over when the spec is corrected. In place it is
-/// usually staged already (see [Staging]), and the members stop only for the swap. If it fails, they start again from their previous data.
+/// Executes the restore in `status.restore`.
+///
+/// A restore at bootstrap is retried indefinitely, and starts over when the spec is corrected. An
+/// in-place restore is usually staged already (see [Staging]), so the members stop only while the
+/// data is swapped. If an in-place restore fails, they restart from their previous data.
 final class RestoreFirstMember implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
-  /// For how long the status names an eviction before the pod is recreated.
+  /// How long the status reports an evicted restore pod before that pod is recreated.
   private static final Duration EVICTION_PAUSE = Duration.ofMinutes(1);
 
   @Override
@@ -137,7 +140,8 @@ final class RestoreFirstMember implements Rule {
             });
   }
 
-  /// Unless the restore is staged, it also waits for the backup agent, which uploads what it has left and releases its volume.
+  /// Stops all members and waits for their pods to terminate. Unless the restore is staged, this
+  /// also waits for the backup agent to upload its remaining data and release its volume.
   private static Optional<Decision> stopMembers(ClusterView view, boolean staged) {
     Optional<StatefulSetView> set = view.statefulSet();
     List<String> left =

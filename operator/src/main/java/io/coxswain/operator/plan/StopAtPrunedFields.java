@@ -7,8 +7,9 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.event.Reason;
 import java.util.Optional;
 
-/// Acting on a pruned spec would undo what its user asked for: a site would forget the other sites,
-/// and a standby would lose its replicator.
+/// Blocks all changes while an older CRD has pruned fields from the spec. Acting on such a spec
+/// would undo the user's settings: a site would forget the other sites, and a standby would lose
+/// its replicator.
 final class StopAtPrunedFields implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {

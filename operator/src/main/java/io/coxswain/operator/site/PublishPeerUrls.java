@@ -33,7 +33,8 @@ public final class PublishPeerUrls implements Rule {
         .or(() -> pending(view).map(RegisterSite::hold));
   }
 
-  /// Describes the first member that lacks its URL.
+  /// Describes the first member whose peer URL does not match `spec.site.peerURL`; empty if all
+  /// match.
   static Optional<String> pending(ClusterView view) {
     return outdated(view)
         .findFirst()

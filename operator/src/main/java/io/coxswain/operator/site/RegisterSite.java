@@ -31,7 +31,7 @@ public final class RegisterSite implements Rule {
         .or(() -> pending(view).map(RegisterSite::hold));
   }
 
-  /// Why this site is not a part of the cluster yet; empty if it is, or may add its members.
+  /// Why this site cannot join the cluster yet; empty if it has joined or may start adding members.
   public static Optional<String> pending(ClusterView view) {
     Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isPresent() && !Sites.isRegistered(view)) {
@@ -72,7 +72,8 @@ public final class RegisterSite implements Rule {
             .collect(Collectors.joining(", "));
   }
 
-  /// The first registration allows other sites to join, so this site's members must be reachable before it.
+  /// Why the first site cannot register yet. Its registration allows other sites to join, so its
+  /// members must be reachable from them first.
   private static Optional<String> obstacle(ClusterView view, SiteRecord record) {
     if (!record.isEmpty()) {
       return Optional.empty();

@@ -8,7 +8,8 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// Changes nothing while this StoreCluster must not act as its site.
+/// Blocks all changes if the other sites have given up this site, or if its name conflicts with
+/// another StoreCluster's.
 public final class StopAtSiteConflict implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {

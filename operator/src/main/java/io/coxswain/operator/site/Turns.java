@@ -27,7 +27,8 @@ import java.util.Optional;
 ///
 /// A turn never expires, because a site whose operator is down keeps its relaxed PDB.
 public final class Turns {
-  /// After this time, a turn that is kept for a drain yields to a waiting site. A drain retries its eviction every five seconds.
+  /// How long a site may keep an idle turn open while another site waits. This gives a node drain
+  /// several attempts, because it retries its eviction every five seconds.
   private static final Duration SLICE = Duration.ofSeconds(30);
 
   /// After a contended turn, a site waits this long before it takes the next one.

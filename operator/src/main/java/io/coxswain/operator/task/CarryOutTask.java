@@ -92,7 +92,8 @@ public final class CarryOutTask implements Rule {
                 .findFirst());
   }
 
-  /// A running task may be waiting for the turn or the voters of a lost site, so it must not hold up the tasks that end that wait.
+  /// Whether this is an `endTurn` or `giveUpSite` task that can proceed. These go first, because
+  /// the running task may be waiting for a lost site's turn or voters.
   private static boolean hasPriority(Situation situation, TaskView task) {
     if (task.spec().endTurn() == null && task.spec().giveUpSite() == null) {
       return false;
@@ -120,7 +121,8 @@ public final class CarryOutTask implements Rule {
                 .map(TaskVerdict::reject)
                 .orElseGet(() -> act.begin(situation))
             : act.advance(situation, begun);
-    // A finished task is not read again, so it is recorded before its status says so.
+    // Record the success on the PVCs before the task's status reports it, because a finished task
+    // is not read again.
     if (begun != null
         && verdict instanceof TaskVerdict.End(Phase last, String _)
         && last == Phase.SUCCEEDED) {

@@ -82,7 +82,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
       return progress.get();
     }
     if (!Objects.equals(begun.promotionIndex(), promotionIndex(report))) {
-      // A fence clears the record of the last promotion.
+      // The index is 0 after fencing, which clears the record of the last promotion.
       return promotionIndex(report) == 0
           ? new TaskVerdict.End(Phase.FAILED, "the other cluster has fenced this one")
           : new TaskVerdict.End(

@@ -132,7 +132,8 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
         : Optional.empty();
   }
 
-  /// A copy on a sound PVC is not discarded while another member's PVC is Terminating.
+  /// The reason to wait if another member's PVC is Terminating. This member's intact copy of the
+  /// data must not be discarded until that PVC has been migrated.
   private Optional<String> safeCopyNeeded(ClusterView view) {
     return TerminatingVolumes.all(view).stream()
         .findFirst()

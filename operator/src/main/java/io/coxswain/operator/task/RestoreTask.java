@@ -27,8 +27,9 @@ import io.coxswain.operator.view.PodView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Restores a cluster in place. The task starts only after the backup is staged, so a restore that cannot work is rejected with nothing stopped.
-/// The planner's rule then swaps the data.
+/// Restores a cluster in place. The task starts only after the backup is staged, so a restore that
+/// cannot work is rejected before any member stops. The rule `RestoreFirstMember` then swaps the
+/// data.
 record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
@@ -63,7 +64,9 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
     };
   }
 
-  /// The first member's data can be read only while it is stopped, so nothing is staged first. A wrong index would discard acknowledged writes.
+  /// Starts a restore from the first member's own data. Nothing is staged first, because that data
+  /// can be read only while the member is stopped. The requested entry must be the one at which the
+  /// members fail, because a wrong index would discard acknowledged writes.
   private TaskVerdict rebuild(ClusterView view) {
     Optional<RestoreSpec.FailedEntry> reported = FailedEntries.reported(view);
     if (Staging.mayBeServing(view)) {
@@ -105,7 +108,7 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
       return TaskVerdict.hold(
           "waiting for the pod and the PVC of %s, where the backup is staged".formatted(first));
     }
-    // Staging deletes what an earlier restore has staged.
+    // Wait for an earlier restore to take effect, because staging would delete its staged data.
     if (Restores.awaitingActivation(view).isPresent() && member.get().restarts() == 0) {
       return TaskVerdict.hold("waiting for %s to start from the previous restore".formatted(first));
     }

@@ -95,7 +95,8 @@ public final class SucceededTasks implements Rule {
     List<String> newest =
         lines.distinct().sorted(Comparator.reverseOrder()).limit(KEPT_MAX).toList();
     return view.volumes().values().stream()
-        // A member's Terminating PVC may be the only one, until its data has moved.
+        // Include a Terminating PVC that is in use, because it may be the only PVC until its data
+        // is migrated.
         .filter(volume ->
             view.owns(volume)
                 && (!volume.deleting() || TerminatingVolumes.isUsedBy(view, volume.pod())))

@@ -23,7 +23,7 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
     conflicts = List.copyOf(conflicts);
   }
 
-  /// Empty if the store's tenants or users are unknown.
+  /// Computes the plan; empty if the store's tenants or users are unknown.
   public static Optional<TenantPlan> of(ClusterView view) {
     Optional<LeaderView> leader = view.confirmedLeader();
     return leader
@@ -80,7 +80,7 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
     return conflicts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", conflicts));
   }
 
-  /// A change in the terms of the spec.
+  /// Describes a change for messages, naming the spec's user or `prefixLimits` entry.
   public static String describe(TenantChange change) {
     return "%s the limits of %s"
         .formatted(

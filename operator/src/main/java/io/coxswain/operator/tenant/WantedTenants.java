@@ -48,7 +48,7 @@ final class WantedTenants {
     return tenant.name().startsWith(USER) && tenant.users().isEmpty();
   }
 
-  /// A tenant's name in the terms of the spec.
+  /// Describes a tenant for messages by the spec's user or `prefixLimits` entry that defines it.
   static String describe(String name) {
     if (name.startsWith(USER)) {
       return "user " + name.substring(USER.length());

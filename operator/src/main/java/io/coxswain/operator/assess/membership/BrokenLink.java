@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Two voters between which connections fail or entries do not arrive. The leader's view of [Health] does not show this for two followers.
+/// Two voters between which connections fail or entries do not arrive. [Health] is the leader's
+/// view, so it does not show a broken link between two followers.
 ///
-/// Only a report counts. A link that no responding member reports on is not broken.
+/// A link counts as broken only if a responding member reports it as broken.
 public record BrokenLink(MemberId from, MemberId to) {
   /// The broken links among these voters.
   public static List<BrokenLink> among(ClusterView view, Set<MemberId> voters) {

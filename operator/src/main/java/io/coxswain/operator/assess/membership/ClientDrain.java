@@ -4,11 +4,13 @@ import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
 import java.util.List;
 
-/// Finds the members that may close their client connections. An isolated member cannot tell by itself whether the others have a leader.
+/// Finds the members that may close their client connections. The operator decides this, because an
+/// isolated member cannot tell whether the others have a leader.
 public final class ClientDrain {
   private ClientDrain() {}
 
-  /// The pods that have left the client Service while another one serves it under a confirmed leader. Their members act only if they are sick.
+  /// The unready pods whose members respond, provided that there is a confirmed leader and a ready
+  /// pod for clients to move to. Such a member closes its connections only if it is sick.
   public static List<PodView> pods(ClusterView view) {
     if (view.spec().changesStopped()
         || view.confirmedLeader().isEmpty()

@@ -8,14 +8,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Counts the pods that a drain must leave while links between voters are broken (decision 092). A quorum is connected if one of its voters
-/// can lead and reaches the others.
+/// Computes how many pods a node drain must leave running so that a connected quorum remains while
+/// links between voters are broken (decision 092). A quorum is connected if one of its voters can
+/// lead and reaches the others.
 public final class ConnectedQuorum {
   private final Health health;
   private final List<MemberReport.Listed> listed;
   private final List<BrokenLink> broken;
 
-  /// The voters here whose pods are ready or about to be.
+  /// This StoreCluster's voters whose pods are ready or about to become ready.
   private final Set<MemberId> evictable = new HashSet<>();
 
   private ConnectedQuorum(ClusterView view, Health health) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// The CORRUPT alarm. It rejects all writes and fails every member's readiness probe, until a person disarms it.
 public final class CorruptAlarms {
-  /// The alarm has this ID when no majority has equal data.
+  /// The member ID that the alarm carries when no majority of members has equal data.
   private static final MemberId UNKNOWN = new MemberId(0);
 
   private CorruptAlarms() {}

@@ -52,8 +52,9 @@ public final class LastKnownList {
             member -> member.name().equals(pod) && member.role() == MemberStatus.Role.LEARNER);
   }
 
-  /// A member ID on any PVC proves that a cluster existed. All PVCs with data then count, because
-  /// some may not be annotated yet, and an extra pod is harmless.
+  /// Derives the members' pod names from the PVCs. A member ID on any PVC proves that a cluster
+  /// existed. All PVCs with data then count, because some may not be annotated yet, and an extra
+  /// pod is harmless.
   private static List<String> fromVolumes(ClusterView view) {
     List<VolumeView> ours =
         view.volumes().values().stream()

@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The members that must not be counted on or made the leader, by the members' latest reports. Empty without a confirmed leader.
+/// Finds, in the members' latest reports, the followers that must not count towards a quorum or
+/// become the leader. All results are empty without a confirmed leader.
 public final class SickMembers {
   private SickMembers() {}
 
@@ -25,9 +26,11 @@ public final class SickMembers {
     return followersThat(view, member -> names.contains(member.name()));
   }
 
-  /// The followers from which the members would move leadership away again. A wrong MTU counts before it has blocked an entry.
+  /// The followers that must not become the leader, because the members would transfer leadership
+  /// away from them again. They include a follower with more wrong-MTU findings than the leader,
+  /// even if no entry has been blocked yet.
   public static Set<MemberId> ineligible(ClusterView view) {
-    // A sick member cannot tell its own fault from those of the others.
+    // Ignore the reports of sick members, which cannot tell their own faults from those of others.
     Set<MemberId> reported =
         view.listedReports()
             .filter(report -> !report.health().isSick())

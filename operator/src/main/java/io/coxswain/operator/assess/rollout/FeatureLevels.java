@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 public final class FeatureLevels {
   private FeatureLevels() {}
 
-  /// The level in the status, unless the leader belongs to another cluster: a restore can lower the level.
+  /// The feature level recorded in the status. It is empty if the leader reports another cluster
+  /// ID, because a restore can lower the level.
   public static Optional<FeatureLevelStatus> recorded(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(VersionStatus::featureLevel)
         .filter(_ -> Objects.equals(clusterId(view), view.status().clusterId()));
   }
 
-  /// The highest level that was seen in force; empty if none was.
+  /// The highest active feature level that a member reports or the status records; empty if none is
+  /// known.
   public static Optional<Integer> inForce(ClusterView view) {
     return Stream.concat(
             view.pods().keySet().stream()

@@ -11,12 +11,12 @@ public final class NewerFormat {
 
   private NewerFormat() {}
 
-  /// Whether a pod is not ready and its last termination message has the code.
+  /// Whether a pod is not ready and its last termination message contains `FORMAT_TOO_NEW`.
   public static boolean isReported(PodView pod) {
     return !pod.ready() && pod.lastError().filter(message -> message.contains(CODE)).isPresent();
   }
 
-  /// Names those pods and the remedy; empty if there are none.
+  /// A message that names the affected pods and the remedy; empty if no pod is affected.
   public static Optional<String> describe(ClusterView view) {
     String pods =
         view.pods().values().stream()

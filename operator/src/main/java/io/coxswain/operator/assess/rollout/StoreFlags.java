@@ -36,7 +36,8 @@ public final class StoreFlags {
         .toList();
   }
 
-  /// The requested flags, and the defaults in which a StoreCluster differs from a plain member.
+  /// The flags that the spec sets, plus those for which a StoreCluster's default differs from the
+  /// member's built-in default.
   public static List<String> of(ClusterView view) {
     List<String> flags = new ArrayList<>(requested(view.spec()));
     if (release(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
@@ -50,7 +51,8 @@ public final class StoreFlags {
     return flags;
   }
 
-  /// The flags of `spec.site`, unless a member would refuse them: in a version without sites, or while it accepts plaintext.
+  /// The flags for `spec.site`. The list is empty if a member would reject them, because its
+  /// version does not support sites or because it accepts plaintext.
   static List<String> site(ClusterView view) {
     SiteSpec site = view.spec().site();
     if (site == null || Encryption.wanted(view).acceptsPlaintext() || lacksSites(view)) {
@@ -77,7 +79,9 @@ public final class StoreFlags {
         .flatMap(Release::parse);
   }
 
-  /// True only for clusters that were created with the check: the CORRUPT alarm stops a cluster, which no upgrade may cause.
+  /// Whether the periodic corruption check is on by default. It is only for clusters that were
+  /// created with it, because the CORRUPT alarm stops a cluster, and an upgrade must not cause
+  /// that.
   public static boolean checksCorruptionByDefault(ClusterView view) {
     return view.genesis().map(GenesisView::checksCorruption).orElseGet(() -> !view.hasFormed());
   }

@@ -12,10 +12,12 @@ import java.util.Optional;
 
 /// The state of volumes that are smaller than `spec.storage.size` although their PVCs request at least that much.
 public final class Expansions {
-  /// The kubelet expands a mounted file system within two minutes, if the driver supports that.
+  /// How long to wait for an online file system expansion. The kubelet expands a mounted file
+  /// system within two minutes, if the driver supports that.
   private static final Duration ONLINE_MAX = Duration.ofMinutes(3);
 
-  /// After this time a migration to a new volume is the faster way.
+  /// The timeout of an expansion. After this time, migrating to a new volume is faster than
+  /// waiting.
   private static final Duration EXPANSION_MAX = Duration.ofMinutes(30);
 
   private Expansions() {}
@@ -61,7 +63,8 @@ public final class Expansions {
         : Optional.empty();
   }
 
-  /// A restart may wait for a maintenance window, and the next pod needs time to mount the volume.
+  /// Whether the file system expansion waits for a pod restart. The timeout does not apply then:
+  /// the restart may wait for a maintenance window, and the new pod needs time to mount the volume.
   private static boolean awaitsRestart(ClusterView view, VolumeView volume) {
     return volume.expansion().fileSystemPendingSince().isPresent()
         && (podAtRequestTime(view, volume).isPresent() || !view.isReady(volume.pod()));

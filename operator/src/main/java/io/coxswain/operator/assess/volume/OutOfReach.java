@@ -12,8 +12,8 @@ import java.util.Optional;
 /// Detects volumes that their member cannot access, because the volume's only node is permanently
 /// gone or the spec excludes all nodes that can attach it.
 public final class OutOfReach {
-  /// The same time that Kubernetes tolerates an unreachable node. A machine may rejoin under its
-  /// old name.
+  /// How long a pod must be unresponsive before its volume counts as lost, because a machine may
+  /// rejoin under its old node name. Kubernetes tolerates an unreachable node for the same time.
   private static final Duration WAIT = Duration.ofMinutes(5);
 
   private OutOfReach() {}

@@ -6,8 +6,9 @@ import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells the PVC that holds a member's data from one that the StatefulSet created under the same name after a deletion. The status
-/// remembers the UID of the former, because a restart of the pod erases every other trace.
+/// Detects PVCs that were deleted and then recreated by the StatefulSet under the same name. The
+/// status records the UID of the PVC that holds each member's data, because a pod restart erases
+/// all other evidence of the deletion.
 public final class RecreatedVolumes {
   private RecreatedVolumes() {}
 
@@ -28,7 +29,8 @@ public final class RecreatedVolumes {
         .or(() -> currentVolume(view, pod).map(VolumeView::uid));
   }
 
-  /// Whether a pod's PVC was recreated and holds no data. A member that exits for another reason than missing data may have found some.
+  /// Whether a pod's PVC was recreated and holds no data. The result is false if the member exited
+  /// with an error other than missing data, because it may have found data on the PVC.
   public static boolean isEmpty(ClusterView view, String pod) {
     Optional<String> data =
         recorded(view, pod).map(MemberStatus::memberId).flatMap(id -> dataUid(view, pod, id));

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 /// PVCs that were deleted while a member's pod uses them. Kubernetes keeps such a PVC only until the pod is gone, so a restart destroys the
 /// member's data.
 public final class TerminatingVolumes {
-  /// People discard a volume by deleting the PVC and then the pod. The operator adds no member between those two commands.
+  /// How long after a PVC's deletion the operator expects its pod to be deleted too. Users discard
+  /// a volume with these two commands, and the operator must not add a member between them.
   private static final Duration POD_MAY_FOLLOW = Duration.ofSeconds(15);
 
   private TerminatingVolumes() {}
@@ -63,7 +64,8 @@ public final class TerminatingVolumes {
             .isPresent();
   }
 
-  /// Why no operation may stop all members; empty if none holds a needed copy on a Terminating PVC.
+  /// The reason why an operation must not stop all members; empty if no member has needed data on a
+  /// Terminating PVC.
   public static Optional<String> obstacle(ClusterView view) {
     return all(view).stream()
         .filter(volume -> holdsNeededCopy(view, volume.pod()))
@@ -71,7 +73,7 @@ public final class TerminatingVolumes {
         .map(volume -> describeDataLoss(view, volume.pod()));
   }
 
-  /// Says what stopping a pod would do.
+  /// A message that says that stopping the pod would destroy its data.
   public static String describeDataLoss(ClusterView view, String pod) {
     return "PVC %s is Terminating, so stopping %s would destroy its data"
         .formatted(view.names().volume(pod), pod);
@@ -108,7 +110,8 @@ public final class TerminatingVolumes {
         && QuorumMath.canCommit(health.voterCount(), safe + healthyInOtherSites(view));
   }
 
-  /// The operators of those sites protect their own PVCs.
+  /// The number of healthy voters in other sites. Their data counts as safe, because the operators
+  /// of those sites protect their own PVCs.
   private static int healthyInOtherSites(ClusterView view) {
     return view.site()
         .flatMap(_ -> Health.of(view))
@@ -116,8 +119,10 @@ public final class TerminatingVolumes {
         .orElse(0);
   }
 
-  /// A quorum recovery must stop the other members, and keeps only the survivor's data. A pod that has stopped already keeps its copy, in
-  /// case the survivor does not start. A learner may not have received the data yet.
+  /// Whether a quorum recovery may discard this running pod's data. A recovery must stop all
+  /// members but the survivor, and keeps only the survivor's data. A pod that has already stopped
+  /// keeps its data, in case the survivor does not start. The result is false if the survivor is a
+  /// learner, which may not have received the data yet.
   private static boolean isAbandonedByRecovery(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod)).filter(PodView::running).isPresent()
         && view.status()

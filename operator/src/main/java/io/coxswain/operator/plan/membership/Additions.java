@@ -28,7 +28,8 @@ final class Additions {
 
   private static final Duration PAUSE_RECHECK = Duration.ofSeconds(10);
 
-  /// From this restart on, the kubelet's back-off is longer than recreating the pod takes.
+  /// The restart count from which recreating the pod is faster than waiting for the kubelet's
+  /// backoff.
   private static final int SLOW_FROM_RESTARTS = 2;
 
   private Additions() {}
@@ -72,7 +73,8 @@ final class Additions {
         "adding %s as a learner".formatted(pod));
   }
 
-  /// The peer URLs may have changed since a pod without a member was created, and it could not connect to them.
+  /// Recreates a pod whose TLS settings are outdated before its member is added. The peer URLs may
+  /// have changed scheme since the pod was created, and the member could then not connect to them.
   private static Optional<Decision> renewTransport(ClusterView view, String pod) {
     Optional<Transport> current = Encryption.template(view);
     return Optional.ofNullable(view.pods().get(pod))
@@ -85,8 +87,9 @@ final class Additions {
                 "recreating pod %s so that it joins with the current TLS settings".formatted(pod)));
   }
 
-  /// A pod without a member stays if a higher ordinal has one, and exits at every start. The kubelet then waits up to five minutes between
-  /// restarts, but starts a new pod at once.
+  /// Recreates a crash-looping pod before its member is added. A pod without a member exits at
+  /// every start, and the StatefulSet keeps it while a higher ordinal has a member. The kubelet
+  /// waits up to five minutes between restarts, but starts a new pod at once.
   private static Optional<Decision> endCrashLoop(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.deleting() && found.restarts() >= SLOW_FROM_RESTARTS)

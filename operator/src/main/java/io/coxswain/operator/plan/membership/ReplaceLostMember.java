@@ -54,8 +54,8 @@ public final class ReplaceLostMember implements Rule {
     return Removals.awaitingCleanup(view).isEmpty();
   }
 
-  /// Requires that the leader also sees the voter as unhealthy. Learners are handled by the join
-  /// deadline.
+  /// Whether a voter has lost its data and the leader also sees it as unhealthy. Learners are
+  /// excluded, because the join deadline handles them.
   private static boolean isLost(
       Situation situation, Map.Entry<String, MemberReport.Listed> member) {
     Health health = situation.health().orElseThrow();

@@ -9,7 +9,8 @@ import io.coxswain.operator.operation.FeatureLevelSoak;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// Raises the feature level after the soak time. Until then it decides nothing, because a cluster that soaks matches its spec.
+/// Raises the feature level after the soak time. During the soak this rule returns no decision,
+/// because the cluster already matches its spec.
 public final class RaiseFeatureLevel implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {

@@ -92,7 +92,8 @@ public final class RollByOne implements Rule {
     if (failing.isPresent()) {
       return failing.map(pod -> Restarts.hold(failureMessage(view, pod)));
     }
-    // Another pod may bring back the quorum that lets the data move off a Terminating PVC.
+    // Prefer a pod whose PVC is not Terminating. Recreating it may restore the quorum, which is
+    // needed to migrate the data off a Terminating PVC.
     Optional<PodView> idle =
         outdated.stream()
             .filter(pod -> !pod.running())

@@ -44,7 +44,8 @@ public final class Adoption {
         .map(volume -> nameTaken(view, volume));
   }
 
-  /// Reports another program's PVC. It never suggests deleting it.
+  /// Returns a blocked decision for another program's PVC. The message must not suggest deleting
+  /// that PVC.
   public static Decision nameTaken(ClusterView view, VolumeView volume) {
     return new Decision.Blocked(
         Reason.NAME_TAKEN,

@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Expands volumes in place. One PVC goes first, because a request can't be withdrawn: a size that the provider never grants then affects
-/// only that PVC. One that the API server refuses to expand keeps no other waiting. [MigrateVolumes] replaces the volumes whose expansion
-/// has failed ([Expansions]).
+/// Expands volumes in place. A single PVC is expanded first, because a request cannot be withdrawn:
+/// a size that the provider never grants then affects only that PVC. If the API server refuses to
+/// expand a PVC, the others do not wait for it. [MigrateVolumes] replaces the volumes whose
+/// expansion has failed ([Expansions]).
 public final class GrowVolumes implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(10);
 
@@ -44,13 +45,14 @@ public final class GrowVolumes implements Rule {
                         RECHECK)));
   }
 
-  /// The volumes that are to grow.
+  /// The member PVCs that request less than `spec.storage.size` and are not being migrated.
   public static Stream<VolumeView> tooSmall(Situation situation) {
     long wanted = WantedSpace.volumeBytes(situation.view());
     return volumesNotMigrating(situation).filter(volume -> volume.requestedBytes() < wanted);
   }
 
-  /// An earlier operator did not record its requests. Repeating one starts its deadline.
+  /// Requests the next expansion. A pending expansion without a request time, which an older
+  /// operator did not record, is requested again to start its timeout.
   private static Optional<Decision> request(Situation situation, List<VolumeView> pending) {
     ClusterView view = situation.view();
     String size = view.spec().storage().size();

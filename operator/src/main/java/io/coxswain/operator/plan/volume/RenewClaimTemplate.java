@@ -30,7 +30,8 @@ public final class RenewClaimTemplate implements Rule {
                     .formatted(view.spec().storage().size())));
   }
 
-  /// A template that was made from the present spec stays, whatever a webhook has done to it.
+  /// Whether the PVC template requests less than the spec. A template created from the current spec
+  /// never counts as too small, even if a webhook has changed it.
   private static boolean isTooSmall(ClusterView view, StatefulSetView set) {
     return set.volumeBytes() < WantedSpace.volumeBytes(view)
         && !VolumeMigration.isFromCurrentSpec(view, set.volumesFrom());

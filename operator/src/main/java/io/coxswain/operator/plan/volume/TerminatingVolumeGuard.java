@@ -50,7 +50,8 @@ public final class TerminatingVolumeGuard {
         .toList();
   }
 
-  /// A restart waits for the volume migration. Hibernation, a restore and a lost quorum keep the migration from running.
+  /// Returns a wait if a volume migration will make the step safe. Returns a blocked decision
+  /// during hibernation, a restore or quorum loss, when no migration can run.
   private static Decision hold(ClusterView view, Decision.Act act, String pod) {
     String danger = TerminatingVolumes.describeDataLoss(view, pod);
     if (view.spec().hibernates()) {
