@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /// Classifies API server errors and describes them for users.
 public final class ApiErrors {
-  /// All that the API server says when a `test` of a JSON patch fails. The operator uses those as preconditions.
+  /// The API server's entire error message when a `test` operation in a JSON patch fails. The
+  /// operator uses `test` operations as preconditions.
   private static final String PATCH_TEST_FAILED =
       "the server rejected our request due to an error in our request";
 

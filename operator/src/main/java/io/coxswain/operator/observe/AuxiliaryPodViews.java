@@ -67,7 +67,8 @@ final class AuxiliaryPodViews {
         .findFirst();
   }
 
-  /// After a failure, the termination message can be the end of the container's logs.
+  /// Summarizes a container's termination in one line. After a failure, at most the last line of
+  /// the termination message is used, because the message can be the tail of the container's logs.
   private static String message(ContainerStateTerminated end) {
     List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
     if (end.getExitCode() == 0) {

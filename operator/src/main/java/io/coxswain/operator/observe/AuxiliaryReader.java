@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the helpers' pods, and StoreBackups. The pods are always listed, because a rejected or deleted StoreTask can leave one behind.
+/// Reads the auxiliary pods and the StoreBackups. The pods are always listed, because a rejected or
+/// deleted StoreTask can leave a restore pod behind.
 final class AuxiliaryReader {
   private static final Logger LOG = LoggerFactory.getLogger(AuxiliaryReader.class);
 

@@ -348,7 +348,8 @@ final class KubernetesReader {
       add.accept(Deployment.class, AuxiliaryPod.BACKUP.objectName(names));
       add.accept(Service.class, AuxiliaryPod.BACKUP.objectName(names));
     }
-    // Always, because a restore that is staging or was rejected leaves no trace in the status.
+    // Always read the restore Service, because the status does not record a restore that is staging
+    // or was rejected.
     add.accept(Service.class, AuxiliaryPod.RESTORE.objectName(names));
     if (AuxiliaryReader.imports(cluster)) {
       Stream.of(Deployment.class, Service.class, PersistentVolumeClaim.class)

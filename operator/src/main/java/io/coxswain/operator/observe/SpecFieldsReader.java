@@ -45,7 +45,8 @@ final class SpecFieldsReader {
     return PruningCheck.compare(recorded, cluster, () -> DefinitionCheck.unknownFields(client));
   }
 
-  /// One failed read of the record must not let the operator act on the pruned spec.
+  /// Whether the status reports pruned fields. If so, an unreadable peer Service must fail the
+  /// reconcile, or the operator would act on the pruned spec.
   private static boolean wasPruned(UntypedStoreCluster cluster) {
     return cluster.getStatus() != null
         && cluster
@@ -60,7 +61,7 @@ final class SpecFieldsReader {
         && object.getMetadata().getName().equals(names.peerService());
   }
 
-  /// Anyone can edit an annotation, so other text counts as absent.
+  /// Parses the annotation. Invalid JSON counts as absent, because anyone can edit an annotation.
   private static Optional<SpecFields> parse(String json) {
     try {
       return Optional.ofNullable(JSON.readValue(json, SpecFields.class));

@@ -18,8 +18,8 @@ final class TerminationMessage {
   /// The exit code of a member that has logged a fatal error.
   private static final int EXIT_FAILED = 1;
 
-  /// Enough lines for the member's last record, the JVM's message, and one record of another
-  /// thread.
+  /// How many trailing log lines are searched for `APPLY_FAILED`: the member's last record, the
+  /// JVM's message, and one record from another thread.
   private static final int LAST_LINES = 3;
 
   private TerminationMessage() {}
@@ -52,8 +52,8 @@ final class TerminationMessage {
     if (Objects.equals(end.getExitCode(), EXIT_FAILED)) {
       return lastLoggedError(lines).orElseGet(() -> String.join(" ", lines));
     }
-    // The JVM prints its own failures as plain text. A log record is only what came before the
-    // kill.
+    // The JVM prints its own failures as plain text. If the last line is a JSON log record, it
+    // merely preceded the kill and does not explain it.
     return parse(lines.getLast()).isObject() ? reason : lines.getLast();
   }
 

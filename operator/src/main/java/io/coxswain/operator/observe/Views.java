@@ -153,7 +153,8 @@ final class Views {
         : Optional.empty();
   }
 
-  /// The label's value matters: `config` and `config-client` both need a Secret `config-client-ca`.
+  /// Whether an object has no owner and is labelled for this cluster. Its name alone is ambiguous:
+  /// the clusters `config` and `config-client` both need a Secret `config-client-ca`.
   private static boolean isOrphan(ClusterNames names, ObjectMeta metadata) {
     return Optional.ofNullable(metadata.getOwnerReferences()).orElse(List.of()).isEmpty()
         && entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL)

@@ -36,7 +36,8 @@ public final class PruningCheck {
             .filter(field ->
                 generation == recorded.generation()
                     || unknown.get().stream().anyMatch(parent -> isWithin(field, parent)));
-    // A default that the restored CRD fills in does not bring the user's value back.
+    // A pruned field stays listed until the user sets it again, because a default filled in by the
+    // restored CRD is not the user's value.
     Stream<String> stillPruned = recorded.pruned().stream().filter(field -> !used.contains(field));
     return new SpecFields(
         generation,
@@ -63,7 +64,8 @@ public final class PruningCheck {
     return field.getDefault() != null && field.getDefault().toString().equals(value.toString());
   }
 
-  /// Does not use the schema, because a newer operator may have recorded the field.
+  /// Whether the JSON contains the field. This does not use the schema, because a newer operator
+  /// may have recorded a field that the schema lacks.
   private static boolean isPresent(String path, JsonNode value, String field) {
     if (path.equals(field)) {
       return true;

@@ -38,7 +38,8 @@ final class AvailableCheck implements ConditionCheck {
     return found.status().equals("True") ? checkRole(view).orElse(found) : found;
   }
 
-  /// Empty for a cluster that accepts writes. A standby counts as available, because it serves all that it is meant to.
+  /// The condition for an importing, standby or fenced cluster; empty for one that accepts writes.
+  /// A configured standby counts as available, because it is meant to serve only reads and watches.
   private static Optional<Finding> checkRole(ClusterView view) {
     if (Imports.isImporting(view)) {
       return Optional.of(Finding.no(Reason.IMPORTING, Imports.describe(view)));
@@ -123,7 +124,8 @@ final class AvailableCheck implements ConditionCheck {
         : previousIfTrue(view).orElseGet(() -> withoutLeader(view));
   }
 
-  /// A tie-breaker and a site that leaves have no clients, so they report on the whole cluster.
+  /// Whether this site serves clients but has no healthy voter. A tie-breaker or a leaving site has
+  /// no clients, so its condition describes the whole cluster.
   private static boolean hasClientsButNoMember(ClusterView view, Health health) {
     return view.site()
             .filter(site -> site.wantedRole() != SiteSpec.Role.TIE_BREAKER && !site.leaves())
@@ -146,7 +148,7 @@ final class AvailableCheck implements ConditionCheck {
         : Finding.describePodBlockers(view.podBlockers());
   }
 
-  /// Leaves room for the remedy within the length limit of a message.
+  /// Truncates the list of members, so that the remedy still fits in the condition's message.
   private static String shortened(String members) {
     return members.length() <= MEMBERS_CHARACTERS_MAX
         ? members

@@ -14,7 +14,8 @@ import java.time.Instant;
 /// `BackupReady`: if the whole cluster were lost, could it be restored to the recovery point that
 /// the spec asks for?
 public final class BackupReadyCheck implements ConditionCheck {
-  /// Three times the usual backup lag, so that a member restart raises no alert.
+  /// The maximum lag of a current backup. It is three times the usual lag, so that a member restart
+  /// raises no alert.
   private static final Duration BEHIND_MAX = Duration.ofSeconds(15);
 
   private static final Duration AGENT_START_MAX = Duration.ofMinutes(2);
@@ -62,7 +63,9 @@ public final class BackupReadyCheck implements ConditionCheck {
         : Finding.no(Reason.BACKUP_AGENT_DOWN, "the backup agent is unavailable: " + silence);
   }
 
-  /// An agent that is evicted at every snapshot responds in between, and reports no problem of its own.
+  /// Appends a recent eviction of the agent to a failing condition. An agent that is evicted at
+  /// every snapshot responds in between and reports no problem, so the cause would otherwise be
+  /// hidden.
   private static Finding withEviction(ClusterView view, Finding found) {
     return found.status().equals("True")
         ? found
@@ -109,7 +112,8 @@ public final class BackupReadyCheck implements ConditionCheck {
         : Finding.no(Reason.BACKUP_BEHIND, recoveryPoint + verification(report));
   }
 
-  /// A time and not an age, so that the status changes only when the agent has verified again.
+  /// A clause that says when the backup was last verified. It gives a timestamp instead of an age,
+  /// so that the status changes only after a new verification.
   private static String verification(AgentReport report) {
     return report.hasChainVerifiedAt()
         ? "; the snapshot and the Raft log were last verified against the cluster at "

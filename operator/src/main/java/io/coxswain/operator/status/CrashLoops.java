@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 final class CrashLoops {
   private static final int RESTARTS_MIN = 2;
 
-  /// The restart count covers a pod's whole life, so by itself it does not tell a loop from one more crash.
+  /// How long a member must be unresponsive to count as crash-looping. The restart count covers a
+  /// pod's whole life, so it cannot distinguish a crash loop from a single new crash.
   private static final Duration SILENT_MIN = Duration.ofSeconds(20);
 
   private CrashLoops() {}
@@ -38,7 +39,7 @@ final class CrashLoops {
         : Optional.of(Finding.yes(Reason.MEMBER_CRASH_LOOPING, loops));
   }
 
-  /// Whether the other voters are too few for a quorum, so that waiting does not help.
+  /// Whether so many voters are crash-looping that the rest cannot form a quorum.
   static boolean preventQuorum(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
     return voters - of(view).size() < QuorumMath.quorum(voters);
@@ -46,7 +47,7 @@ final class CrashLoops {
 
   private static List<PodView> of(ClusterView view) {
     Collection<String> members = members(view);
-    // The container runs for a moment at each attempt, which does not end a known loop.
+    // A crash loop stays reported although the container runs briefly at each restart.
     boolean known = Earlier.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);
     return view.pods().values().stream()
         .filter(pod -> members.contains(pod.name()) && !pod.ready() && !pod.deleting())
@@ -55,7 +56,8 @@ final class CrashLoops {
         .toList();
   }
 
-  /// The pod of a removed member is expected to exit, and a learner has its join deadline.
+  /// The pods to check for crash loops. Removed members are excluded because they are expected to
+  /// exit, and learners because the join deadline covers them.
   private static Collection<String> members(ClusterView view) {
     if (!view.hasFormed()) {
       return view.pods().keySet();

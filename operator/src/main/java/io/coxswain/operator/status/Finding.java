@@ -22,7 +22,8 @@ record Finding(String status, Reason reason, String message) {
         Reason.HIBERNATING, "the cluster is hibernated: replicas is 0 and all members are stopped");
   }
 
-  /// A site with `join` has no initial members.
+  /// The finding during bootstrap. A site with `spec.site.join` has no initial members, so it gets
+  /// another message.
   static Finding bootstrapping(ClusterView view) {
     return no(
         Reason.BOOTSTRAPPING,

@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The sick voters and broken links that the status shows. Members report them at once, also while a peer starts or stops, so the operator
-/// leaves out the brief ones and those that a pod's state explains.
+/// Selects the findings about sick voters and broken links for the status. Members report them
+/// immediately, even while a peer starts or stops, so the operator omits brief findings and those
+/// that a pod's state explains.
 final class PartialFailures {
   private static final Duration LASTING = Duration.ofSeconds(5);
 
-  /// These explain the diagnosis's findings. Other health findings may be their effects.
+  /// The health findings that are listed before those of the leader's diagnosis, because they can
+  /// cause them. Other health findings are listed last, because they may be mere effects.
   private static final Set<String> ROOT_CAUSES =
       Set.of(HealthFindings.WRONG_MTU, HealthFindings.SLOW_DISK);
 
@@ -39,7 +41,7 @@ final class PartialFailures {
             .toList();
   }
 
-  /// These findings together with those of the diagnosis, the most harmful first.
+  /// Merges the health findings with those of the leader's diagnosis, harmful ones first.
   List<Tuning.Finding> mergedWith(Optional<Tuning> diagnosis) {
     Set<List<String>> seen = new HashSet<>();
     return Stream.of(
@@ -92,12 +94,13 @@ final class PartialFailures {
       return false;
     }
     if (finding.getCause().equals(HealthFindings.WRITES_STALLED)) {
-      // Without a leader, NoLeader says the same.
+      // Report stalled writes only under a leader. Without one, the reason NoLeader covers them.
       return view.confirmedLeader()
           .filter(leader -> !leader.report().health().reported().getLeaderWorks())
           .isPresent();
     }
-    // The other conditions describe a member that responds to nobody.
+    // Report an unreachable member only if it responds to the operator. Otherwise the other
+    // conditions already report it.
     boolean needsResponse = finding.getCause().equals(HealthFindings.MEMBER_UNREACHABLE);
     return HealthFindings.culprits(finding).stream()
         .allMatch(name ->

@@ -17,7 +17,8 @@ import java.util.Set;
 
 /// `ReplicationHealthy`: does the pair have one primary, and a standby that follows it?
 final class ReplicationHealthyCheck implements ConditionCheck {
-  /// Long enough for an election or a member's restart in either cluster.
+  /// The tolerated replication lag, which allows for an election or a member restart in either
+  /// cluster.
   private static final Duration LAG_MAX = Duration.ofSeconds(30);
 
   private static final Duration REPLICATOR_START_MAX = Duration.ofMinutes(2);

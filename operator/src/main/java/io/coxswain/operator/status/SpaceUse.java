@@ -75,8 +75,9 @@ final class SpaceUse {
         });
   }
 
-  /// The fields to raise, with values that the API server accepts: a quota is at most half of the volume. Writes resume below 80 % of a
-  /// larger quota, so less than a quarter more does not help.
+  /// Names the spec fields to raise, with suggested values. The API server accepts a quota of at
+  /// most half of the volume. Writes resume only below 80 % of the new quota, so the quota must
+  /// grow by more than a quarter.
   private static String fieldsToRaise(ClusterView view) {
     long size = WantedSpace.volumeBytes(view);
     StoreSpec store = view.spec().store();

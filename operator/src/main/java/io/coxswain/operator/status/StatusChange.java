@@ -38,7 +38,7 @@ public enum StatusChange {
     }
     // The first round-trip times after bootstrap or a leader change are written immediately.
     boolean firstRoundTrips = !hasRoundTripTimes(before) && hasRoundTripTimes(after);
-    // Tools wait for the condition, so it must not stay Unknown for longer than that is true.
+    // Tools wait for HeartbeatHealthy, so a change from Unknown is written immediately.
     boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
     if (firstRoundTrips || measuredAgain || !withoutNumbers(before).equals(withoutNumbers(after))) {
       return MEANINGFUL;

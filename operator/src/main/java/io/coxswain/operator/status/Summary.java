@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// `Ready`, `Reconciling` and `Stalled`, following the kstatus convention that Flux reads. Exactly one of them is true, and all three carry
-/// the reason of the worst thing that is true. `kubectl get stc` shows that reason as `STATUS`.
+/// Computes `Ready`, `Reconciling` and `Stalled`, following the kstatus convention that Flux reads.
+/// Exactly one of them is true, and all three carry the reason of the most severe current problem.
+/// `kubectl get stc` shows that reason as `STATUS`.
 final class Summary {
   /// Reasons of `Degraded` that mean that a member does not serve.
   static final Set<Reason> MEMBER_FAULTS =
@@ -51,7 +52,7 @@ final class Summary {
   /// The reasons of repairs, which are reported instead of the fault being repaired.
   private static final Set<Reason> REPAIRS = Set.of(Reason.RECOVERING_QUORUM, Reason.REPLACING);
 
-  /// The operator does nothing because the spec says so.
+  /// The reasons that mean that the spec tells the operator to make no changes.
   private static final Set<Reason> STOPPED = Set.of(Reason.HIBERNATING, Reason.CHANGES_PAUSED);
 
   /// A ready cluster shows the first of these that applies.
@@ -174,7 +175,8 @@ final class Summary {
     return Optional.of(fault(degraded, permanent));
   }
 
-  /// The operator never removes such a member, so the cluster cannot match its spec without a person.
+  /// Reports a member that no StoreCluster manages as `Stalled`. The operator never removes such a
+  /// member, so a user must intervene.
   private Optional<Verdict> memberElsewhere() {
     return Optional.of(finding("Degraded"))
         .filter(degraded ->
@@ -182,7 +184,8 @@ final class Summary {
         .map(degraded -> fault(degraded, true));
   }
 
-  /// A restore or an import can take any time before the members start.
+  /// Reports a bootstrap that has exceeded its deadline. Restores and imports are exempt, because
+  /// they can take arbitrarily long before the members start.
   private Optional<Verdict> stuckBootstrap() {
     Earlier earlier = Earlier.of(view, "Available");
     boolean empty = view.status().restore() == null && view.status().imported() == null;
@@ -219,7 +222,8 @@ final class Summary {
         .or(this::missingMembers);
   }
 
-  /// A new member's PVC is unbound at first, which is part of the work in progress.
+  /// Reports an unbound PVC under the reason of the change in progress, because a new member's PVC
+  /// is always unbound at first.
   private Finding withCause(Finding unmet) {
     return unmet.reason() == Reason.VOLUMES_PENDING && !(decision instanceof Decision.Rest)
         ? Finding.no(decision.why(), decision.text() + "; " + unmet.message())
@@ -265,7 +269,8 @@ final class Summary {
         : Finding.yes(Reason.RECONCILED, "the cluster matches its spec");
   }
 
-  /// Tuning ends most harmful findings within seconds, so only a lasting one is a warning.
+  /// Warns if `HeartbeatHealthy` has been False for five minutes. Shorter periods are ignored,
+  /// because timeout tuning resolves most harmful findings within seconds.
   private Optional<Finding> lateHeartbeats() {
     Earlier earlier = Earlier.of(view, "HeartbeatHealthy");
     return Optional.of(finding("HeartbeatHealthy"))
@@ -282,7 +287,8 @@ final class Summary {
     return new Verdict(why, isBlocked());
   }
 
-  /// Hibernation needs no intervention, so it is not blocked even while the last pods stop.
+  /// Whether the decision needs a user's intervention. Hibernation does not, even while its last
+  /// pods are stopping.
   private boolean isBlocked() {
     return decision instanceof Decision.Blocked && decision.why() != Reason.HIBERNATING;
   }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /// `TopologyHealthy`: does the quorum survive the loss of any one site, node and zone?
 final class TopologyHealthyCheck implements ConditionCheck {
-  /// With fewer zones, no placement survives the loss of each of them.
+  /// With fewer zones, there is always one zone whose failure loses the quorum.
   private static final int ZONES_NEEDED = 3;
 
   @Override
@@ -57,7 +57,7 @@ final class TopologyHealthyCheck implements ConditionCheck {
         .orElseGet(() -> spread(view, zonesKnown));
   }
 
-  /// Empty for a cluster in one site.
+  /// The voters' names by site; empty for a single-site cluster.
   private static Map<String, List<String>> votersBySite(ClusterView view) {
     return view.membership().filter(_ -> !Sites.remoteMembers(view).isEmpty()).stream()
         .flatMap(list -> list.members().stream())

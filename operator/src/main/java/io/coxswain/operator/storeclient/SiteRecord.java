@@ -11,8 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The record that the operators of all sites share through the store. Changes keep the version that they are based on, and the store
-/// rejects them if it is outdated. The content stays a protobuf message, so that the fields of a newer operator survive a change.
+/// The record that the operators of all sites share through the store. A modified copy keeps the
+/// version that was read, and the store rejects the write if that version is outdated. The content
+/// stays a protobuf message, so that fields written by a newer operator are preserved.
 public record SiteRecord(long version, Coordination content) {
   /// The feature level that members need to store the record.
   public static final int FEATURE_LEVEL = 2;

@@ -7,10 +7,11 @@ import java.util.function.Consumer;
 
 /// The calls the operator makes to store members. Each blocks until its own deadline at most.
 public interface StoreAdmin extends AutoCloseable {
-  /// The deadlines of its calls.
+  /// The deadlines of this client's calls.
   MemberDeadlines deadlines();
 
-  /// The same client with deadlines for a cluster that has this election timeout. Both share their connections, so close only this one.
+  /// Returns a client whose deadlines suit a cluster with this election timeout. It shares this
+  /// client's connections, so the caller must not close it.
   ///
   /// @param electionMillis 0 if it is not known
   StoreAdmin forElectionTimeout(long electionMillis);
@@ -21,7 +22,8 @@ public interface StoreAdmin extends AutoCloseable {
   /// Performs a linearizable read on the member, which proves that its leader still has a quorum.
   Answer<ReadProof> confirmLeader(Endpoint member);
 
-  /// [#describe] at the peer port of a member that has a site.
+  /// Like [#describe], but calls the peer port, which serves this request only if the member
+  /// belongs to a site.
   Answer<MemberReport> describePeer(Endpoint member);
 
   /// A linearizable read of the sites' record. It proves the same as [#confirmLeader], and a tie-breaker serves it too.

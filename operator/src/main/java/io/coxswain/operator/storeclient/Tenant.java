@@ -25,7 +25,7 @@ public record Tenant(String name, Set<String> users, Set<String> prefixes, Limit
     return name.startsWith(MANAGED);
   }
 
-  /// Whether the store rejects having both, because they have a user or a prefix in common.
+  /// Whether the two tenants share a user or a prefix, which the store does not allow.
   public boolean conflictsWith(Tenant other) {
     return !name.equals(other.name)
         && (users.stream().anyMatch(other.users::contains)

@@ -64,7 +64,8 @@ final class TuningWire {
                 wire.getEpoch()));
   }
 
-  /// If there are too many, the worst finding of each cause is kept.
+  /// Converts the findings, harmful ones first. If there are too many, the worst finding of each
+  /// cause is kept.
   private static List<Tuning.Finding> findings(Assessment wire) {
     return Stream.concat(wire.getFindingsList().stream(), wire.getFurtherFindingsList().stream())
         .limit(Tuning.FINDINGS_MAX)

@@ -7,23 +7,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A cluster's helper pods (backup, restore, import and replication) and StoreBackups.
+/// A cluster's auxiliary pods (backup, restore, import and replication) and StoreBackups.
 ///
 /// @param backups the cluster's own StoreBackups and those it restores from; empty if unknown
 public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupView>> backups) {
-  /// The view of a cluster without helpers.
+  /// The view of a cluster without auxiliary pods.
   public static final AuxiliaryView NONE = new AuxiliaryView(List.of(), Optional.empty());
 
-  /// Kubernetes keeps evicted pods indefinitely. An older eviction does not explain a present problem.
+  /// How long an eviction is mentioned in messages. Kubernetes keeps evicted pods indefinitely, but
+  /// an old eviction does not explain a current problem.
   private static final Duration EVICTION_REPORTED_FOR = Duration.ofHours(1);
 
-  /// One helper pod.
+  /// One auxiliary pod.
   ///
   /// @param phase the pod's phase, except that a restore has succeeded as soon as its own container
   ///     has
   /// @param message why the pod is not running, or its last termination message; may be empty
   /// @param unchangedFor the time since the pod was created or one of its conditions last changed
-  /// @param report the status that the helper returned; empty if it did not respond
+  /// @param report the status that the pod returned; empty if it did not respond
   public record AuxiliaryPodView(
       AuxiliaryPod kind,
       PodView pod,
@@ -36,7 +37,8 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
       return hasSucceeded() || wasEvicted();
     }
 
-    /// Whether its node has stopped it. A container that merely fails is restarted, so its pod never fails.
+    /// Whether the kubelet has evicted or stopped the pod. Nothing else leads to the phase
+    /// `Failed`, because a failing container is restarted.
     public boolean wasEvicted() {
       return phase.equals("Failed");
     }
@@ -54,12 +56,12 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
     return pods.stream().filter(pod -> pod.kind() == kind);
   }
 
-  /// The current pod of a helper's Deployment: one that is neither terminating nor finished.
+  /// The current pod of this kind: one that is neither terminating nor finished.
   public Optional<AuxiliaryPodView> activePod(AuxiliaryPod kind) {
     return of(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
   }
 
-  /// Explains why a helper's current pod does not respond.
+  /// Explains why the current pod of this kind does not respond.
   public String whyUnresponsive(AuxiliaryPod kind, ClusterNames names) {
     return activePod(kind)
             .map(AuxiliaryPodView::message)

@@ -125,8 +125,8 @@ public record ClusterNames(String namespace, String name) {
     return name;
   }
 
-  /// The helpers' NetworkPolicy. A StoreCluster's name cannot contain a dot, so this name cannot
-  /// collide with another cluster's policy.
+  /// The auxiliary pods' NetworkPolicy. A StoreCluster's name cannot contain a dot, so this name
+  /// cannot collide with another cluster's policy.
   public String helperNetworkPolicy() {
     return name + ".helpers";
   }
@@ -171,8 +171,8 @@ public record ClusterNames(String namespace, String name) {
     return user.equals(UserSpec.ROOT) ? name + "-root" : name + "-user-" + user;
   }
 
-  /// Whether members can run without an object. That holds for helper objects, user Secrets and the
-  /// Secrets that certificates are copied from.
+  /// Whether members can run without an object. That holds for the objects of auxiliary pods, user
+  /// Secrets and the Secrets that certificates are copied from.
   public boolean isOptional(ObjectView.Key object) {
     return AuxiliaryPod.owns(this, object)
         || (object.kind().equals("Secret") && !secrets().contains(object.name()));

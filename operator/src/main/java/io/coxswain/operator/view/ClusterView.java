@@ -101,7 +101,7 @@ public record ClusterView(
     return withUpMillis(upMillis + elapsed.toMillis()).withMemory(remembered);
   }
 
-  /// `spec.site`.
+  /// The value of `spec.site`, if it is set.
   public Optional<SiteSpec> site() {
     return Optional.ofNullable(spec.site());
   }
@@ -111,7 +111,7 @@ public record ClusterView(
     return site().filter(SiteSpec::leaves).isPresent();
   }
 
-  /// How its members are reached.
+  /// The settings with which the operator connects to the members.
   public StoreAccess access() {
     return StoreAccess.of(names, secrets);
   }
@@ -152,8 +152,9 @@ public record ClusterView(
     return Optional.empty();
   }
 
-  /// The members whose peer URL is none of ours: in another site, added by hand, or moved. They count, and the operator
-  /// never changes them. Empty if the list is unknown.
+  /// The members that do not run in this StoreCluster's pods: they are in another site, or were
+  /// added or moved manually. They count towards the quorum, and the operator does not manage them.
+  /// Empty if the member list is unknown.
   public List<MemberReport.Listed> membersElsewhere() {
     return membership().stream()
         .flatMap(list -> list.members().stream())

@@ -30,7 +30,7 @@ public final class ContainerMark {
     return container(set).map(ContainerMark::of);
   }
 
-  /// The store container in its pod template.
+  /// The store container in the StatefulSet's pod template.
   public static Optional<Container> container(StatefulSet set) {
     return Optional.ofNullable(set.getSpec())
         .flatMap(spec -> Optional.ofNullable(spec.getTemplate()))

@@ -4,14 +4,15 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
-/// Finds Coxswain's container in a member or helper pod. Admission webhooks can add sidecars at any position, so it is found by name.
+/// Finds Coxswain's container in a member or auxiliary pod. The lookup is by name, because
+/// admission webhooks can add sidecars at any position.
 public final class OwnContainer {
   /// The name of a member's container.
   public static final String STORE = "store";
 
   private OwnContainer() {}
 
-  /// The container's name. A helper's container is named after the kind of helper.
+  /// The container's name. An auxiliary pod's container is named after the pod's kind.
   public static String name(Pod pod) {
     return Optional.ofNullable(pod.getMetadata().getLabels())
         .filter(labels -> labels.containsKey(AuxiliaryPod.OF_LABEL))

@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The two ports of a member, each with a certificate and a source of its own.
+/// The two TLS ports of a member. Each has its own certificate, which can come from its own source.
 public enum Plane {
   /// The client port.
   SERVER,
   /// The peer port.
   PEER;
 
-  /// Its field in `spec.tls`.
+  /// The name of this port's field in `spec.tls`.
   public String field() {
     return name().toLowerCase(Locale.ROOT);
   }

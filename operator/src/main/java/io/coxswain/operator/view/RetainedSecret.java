@@ -6,16 +6,16 @@ import java.util.Optional;
 /// How to treat a Secret left by an earlier StoreCluster of the same name. Its CA or password
 /// belongs to that cluster's data, so the choice depends on that cluster's volumes.
 public enum RetainedSecret {
-  /// Its volumes were adopted.
+  /// Adopt the Secret, because the earlier cluster's volumes were adopted.
   ADOPT,
-  /// Its volumes exist, and have not been adopted yet.
+  /// Wait, because the earlier cluster's volumes exist and have not been adopted yet.
   AWAIT_VOLUMES,
   /// No earlier volume exists. A new cluster must not trust the clients of the old one, so it gets new Secrets.
   DISCARD,
-  /// It cannot be matched to the volumes, so a person decides.
+  /// Let the user decide, because the Secret cannot be matched to the volumes.
   REFUSE;
 
-  /// Empty if the object is not such a Secret.
+  /// How to treat the object; empty if it is not a Secret left by an earlier StoreCluster.
   public static Optional<RetainedSecret> of(ClusterView view, ObjectView object) {
     return object.kind().equals("Secret") && object.orphan() && !view.owns(object)
         ? Optional.of(classify(view, object))
@@ -36,7 +36,7 @@ public enum RetainedSecret {
     if (earlier.isEmpty()) {
       return secret.ownerUid().isPresent() ? DISCARD : REFUSE;
     }
-    // A Secret of an earlier release does not name its StoreCluster.
+    // A Secret written by an older operator has no owner UID, so it matches every volume.
     List<VolumeView> matching =
         earlier.stream()
             .filter(volume -> secret.ownerUid().map(volume::belongedTo).orElse(true))

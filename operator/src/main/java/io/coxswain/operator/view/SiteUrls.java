@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /// The peer URLs of a site's members, and which members belong to the site.
 public final class SiteUrls {
-  /// Nine members, and one more while volumes are migrated.
+  /// The maximum number of member pods in a site: nine, plus one during a volume migration.
   public static final int PODS_MAX = 10;
 
   private SiteUrls() {}
@@ -37,7 +37,7 @@ public final class SiteUrls {
     return view.site().map(SiteSpec::peerCertificateName).orElseGet(view.names()::peerHost);
   }
 
-  /// Empty unless it is an https URL with a host and a port.
+  /// Parses a peer URL; empty unless it is an https URL with a host and a port.
   public static Optional<Endpoint> parse(String url) {
     try {
       URI parsed = URI.create(url);

@@ -56,7 +56,8 @@ public record VolumeView(
     return capacityBytes > 0;
   }
 
-  /// Whether it is bound, or names a member. A PVC that a backup tool has restored stays unbound until its volume is filled or a pod uses it.
+  /// Whether the PVC is bound or is annotated with a member ID. A PVC that a backup tool has
+  /// restored stays unbound until its volume is filled or a pod uses it.
   public boolean mayHoldData() {
     return bound() || memberId.isPresent();
   }
@@ -66,12 +67,13 @@ public record VolumeView(
     return deletedAt.isPresent();
   }
 
-  /// Whether a StoreCluster is its owner, or was before an adoption.
+  /// Whether the StoreCluster with this UID owns the PVC, or owned it before an adoption.
   public boolean belongedTo(String clusterUid) {
     return ownerUid.equals(Optional.of(clusterUid)) || previousOwnerUids.contains(clusterUid);
   }
 
-  /// Its previous owners once another StoreCluster has adopted it. An empty PVC carries nothing over.
+  /// The previous owners' UIDs to record when another StoreCluster adopts this PVC. None are
+  /// recorded for a PVC without data.
   public List<String> ownersAfterAdoption() {
     return mayHoldData()
         ? Stream.concat(previousOwnerUids.stream(), Stream.of(ownerUid.orElse("unknown"))).toList()
