@@ -18,8 +18,8 @@ record GracefulShutdown(
     Operator operator, StoreClusterController controller, LeaderElection election) {
   private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
 
-  /// Shorter than the chart's `terminationGracePeriodSeconds`. Renewals stop with the shutdown, so
-  /// it must also end before the Lease expires.
+  /// The shutdown timeout. It must be shorter than the chart's `terminationGracePeriodSeconds`. It
+  /// must also pass before the Lease expires, because Lease renewals stop when the shutdown begins.
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   static void configure(ConfigurationServiceOverrider overrider) {

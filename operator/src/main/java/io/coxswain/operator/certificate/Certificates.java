@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 /// separate CAs, so that a client certificate is not accepted on the peer port. The members'
 /// certificates may also be copies of [ProvidedCertificates].
 public final class Certificates {
-  /// Renewal starts with a third of this left, before members warn about expiry at 30 days.
+  /// The lifetime of an issued certificate. Renewal starts 40 days before expiry, so before the
+  /// members begin to warn at 30 days.
   private static final Duration LIFETIME = Duration.ofDays(120);
 
   private static final Duration TRUST_DELAY = Duration.ofDays(7);
@@ -306,7 +307,8 @@ public final class Certificates {
         .anyMatch(object -> object.key().equals(key) && view.isForeign(object));
   }
 
-  /// When the first of the operator's own certificates expires, if it has expired or will soon because renewal is paused.
+  /// The earliest expiry among the operator's certificates that have expired, or that are past
+  /// their renewal deadline while the cluster is paused; empty if there are none.
   public static Optional<Instant> overdueExpiry(ClusterView view) {
     boolean paused = view.spec().changesStopped();
     return view.secrets().entrySet().stream()

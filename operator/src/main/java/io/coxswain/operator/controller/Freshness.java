@@ -16,7 +16,8 @@ import java.util.Optional;
 /// Decides how long reconciles may reuse the last read of a cluster's Kubernetes objects, provided
 /// that no watch reports a change. Members are polled in every reconcile regardless.
 final class Freshness {
-  /// No watch covers ServiceAccounts, and the watch of PVCs is optional.
+  /// The cache TTL of an idle cluster. It is finite because ServiceAccounts are not watched, and
+  /// the watch of PVCs is optional.
   private static final Duration IDLE_TTL = Duration.ofMinutes(20);
 
   /// A cluster that is waiting for its members is reconciled every second, and a live read takes a
@@ -24,7 +25,8 @@ final class Freshness {
   /// rest.
   private static final Duration WAITING_TTL = Duration.ofSeconds(10);
 
-  /// Secrets are not watched, and external certificates can be renewed at any time.
+  /// The cache TTL of an idle cluster with external certificates. It is short because they can be
+  /// renewed at any time, and Secrets are not watched.
   private static final Duration EXTERNAL_CERTIFICATES_TTL = Duration.ofMinutes(2);
 
   private Freshness() {}
@@ -49,7 +51,7 @@ final class Freshness {
         && view.volumes().values().stream().allMatch(Freshness::isSettled);
   }
 
-  /// Helper pods are not watched.
+  /// Whether no change to the auxiliary pods is expected. No watch would report one.
   private static boolean areHelpersSettled(ClusterView view) {
     return Restores.running(view).isEmpty()
         && view.helpers().of(AuxiliaryPod.RESTORE).findAny().isEmpty()

@@ -13,9 +13,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Adapts a helper pod to the admission policies, which server-side dry runs detect. It gets an
-/// `emptyDir` where a read-only root file system is required, and requests ephemeral storage where
-/// that is accepted.
+/// Adapts an auxiliary pod to the admission policies, which are detected with server-side dry runs.
+/// The pod gets an `emptyDir` if a read-only root file system is required, and requests ephemeral
+/// storage if the policies allow that.
 final class HelperAdmission {
   private final KubernetesClient client;
 
@@ -40,8 +40,9 @@ final class HelperAdmission {
     return wanted.edit().editSpec().withTemplate(sized).endSpec().build();
   }
 
-  /// If the dry run is inconclusive, only the agent's current storage request counts as admitted.
-  /// The agent's own pod may be what exhausts a ResourceQuota.
+  /// Whether a dry run admits the candidate template. If the dry run is inconclusive, only the
+  /// backup agent's current storage request counts as admitted, because the agent's running pod may
+  /// itself be exhausting a ResourceQuota.
   private boolean isAdmitted(Deployment wanted, PodTemplateSpec candidate) {
     try {
       client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();

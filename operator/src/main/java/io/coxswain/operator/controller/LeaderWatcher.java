@@ -65,7 +65,8 @@ final class LeaderWatcher {
         this::renewWatchesSafely, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /// An uncaught exception would silently cancel the periodic task.
+  /// Renews the watches and logs any exception, which would otherwise silently cancel the periodic
+  /// task.
   private void renewWatchesSafely() {
     try {
       renewWatches();

@@ -37,7 +37,7 @@ final class OlderDefinition {
         > 0;
   }
 
-  /// A status without the fields that are unknown.
+  /// Returns a copy of the status without the fields that the CRD lacks.
   JsonNode pruned(JsonNode status) {
     JsonNode known = status.deepCopy();
     unknown.forEach(path -> remove(known, Arrays.asList(path.split("\\.", -1))));

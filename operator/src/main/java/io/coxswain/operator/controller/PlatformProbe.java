@@ -12,12 +12,14 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the API server what kind of [Platform] it is. Every authenticated user may read both paths.
+/// Detects the [Platform] from the API server's `/version` and its OpenShift API group. By default,
+/// every authenticated user may read both.
 public final class PlatformProbe {
   private static final Logger LOG = LoggerFactory.getLogger(PlatformProbe.class);
   private static final String OPENSHIFT = "/apis/security.openshift.io";
 
-  /// In 1.29 the hook is behind a feature gate that is off, and a pod that has it is rejected.
+  /// The first Kubernetes minor version that enables the `sleep` action for `preStop` hooks. In
+  /// 1.29 its feature gate is off by default, and a pod that uses it is rejected.
   private static final int FIRST_MINOR_WITH_SLEEP_HOOK = 30;
 
   private static final Pattern MINOR = Pattern.compile("v1\\.([0-9]{1,4})\\b");
@@ -31,7 +33,8 @@ public final class PlatformProbe {
 
   private PlatformProbe() {}
 
-  /// @throws KubernetesClientException if the API server does not answer: a guess could make every pod unacceptable
+  /// @throws KubernetesClientException if the API server does not respond. There is no default,
+  ///     because a wrong guess could get every pod rejected.
   public static Platform detect(KubernetesClient client, UserIds ids) {
     boolean assignsIds =
         ids == UserIds.AUTO ? get(client, OPENSHIFT).isPresent() : ids == UserIds.PLATFORM;

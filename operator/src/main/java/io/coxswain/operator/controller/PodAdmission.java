@@ -19,8 +19,9 @@ final class PodAdmission {
   /// The HTTP statuses with which admission plugins and webhooks reject an object.
   static final Set<Integer> REJECTIONS = Set.of(400, 403, 422);
 
-  /// Failures with those statuses that say nothing about the pod. The running pod still counts
-  /// towards the quota, and the StatefulSet controller has other permissions and makes no dry run.
+  /// Matches dry-run errors that do not prove that the real pod would be rejected. The running pod
+  /// still counts towards the quota, and the StatefulSet controller has different permissions and
+  /// does not use dry runs.
   private static final Pattern INCONCLUSIVE =
       Pattern.compile(
           "(exceeded|failed|insufficient|unknown for) quota|cannot create resource|does not support"
@@ -53,7 +54,8 @@ final class PodAdmission {
     }
   }
 
-  /// Whether the same pod would also be rejected later, and from its controller.
+  /// Whether a dry-run failure proves that the pod would also be rejected when its controller
+  /// creates it.
   static boolean isDefinite(KubernetesClientException failure) {
     return REJECTIONS.contains(failure.getCode())
         && !INCONCLUSIVE.matcher(ApiErrors.describe(failure)).find();

@@ -8,10 +8,12 @@ import java.util.random.RandomGenerator;
 final class PollInterval {
   static final Duration USUAL = Duration.ofSeconds(10);
 
-  /// A poll costs a few milliseconds of CPU. Unbounded, the polls of a large fleet would delay the reconciles that have work to do.
+  /// The target poll rate across all clusters. A poll costs a few milliseconds of CPU, so without a
+  /// limit, the polls of a large fleet would delay reconciles that have work to do.
   private static final int POLLS_PER_SECOND = 30;
 
-  /// Without jitter, clusters that were reconciled together, as after a restart, would be polled in bursts for ever.
+  /// The maximum fraction by which an interval is randomly shortened. Without jitter, clusters that
+  /// were reconciled together, as after a restart, would always be polled in bursts.
   private static final double JITTER = 0.2;
 
   private PollInterval() {}

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class RequestFeed<R extends HasMetadata, V> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RequestFeed.class);
 
-  /// How long to list before trying again to start an informer.
+  /// How long to fall back to LIST requests before trying again to start an informer.
   static final Duration RETRY = Duration.ofMinutes(1);
 
   private final KubernetesClient client;

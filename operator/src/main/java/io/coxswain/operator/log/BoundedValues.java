@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Truncates the strings of the JSON log, which can hold text from the store's clients.
 public final class BoundedValues implements ValueMasker {
-  /// Leaves room for a stack trace with its causes.
+  /// The maximum length of a string, which is enough for a stack trace with its causes.
   static final int CHARS_MAX = 16_384;
 
   /// Returns null for a value that stays as it is.

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class AuxiliaryObjects {
   private AuxiliaryObjects() {}
 
-  /// The desired helper objects, except the restore pod, which a step creates. The status must
-  /// already record an image.
+  /// The desired objects for auxiliary pods, except the restore pod itself, which a step creates.
+  /// The status must already record an image.
   static List<HasMetadata> of(ClusterView view) {
     List<HasMetadata> wanted = new ArrayList<>();
     // Wait for status.backup, through which the agent is found for deletion if spec.backup is
@@ -62,8 +62,8 @@ public final class AuxiliaryObjects {
     return wanted;
   }
 
-  /// Whether a helper object should be deleted. The importer is kept until the status says that it
-  /// has finished, because its volume records whether etcd is fenced.
+  /// Whether an auxiliary pod's object should be deleted. The importer is kept until the status
+  /// says that it has finished, because its volume records whether etcd is fenced.
   static boolean isSurplus(ClusterView view, ObjectView object) {
     return view.owns(object)
         && ((object.name().equals(AuxiliaryPod.BACKUP.objectName(view.names()))

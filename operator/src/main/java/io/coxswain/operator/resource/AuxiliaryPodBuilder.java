@@ -25,19 +25,21 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a helper pod. It uses the members' image, memory limit and node constraints, because it
-/// loads their state.
+/// Builds an auxiliary pod. The pod uses the members' image, memory limit and node constraints,
+/// because it loads their state.
 final class AuxiliaryPodBuilder {
-  /// The request is low because a helper is idle most of the time.
+  /// The request is low because an auxiliary pod is idle most of the time.
   private static final Quantity MEMORY_REQUEST = new Quantity("192Mi");
 
   private static final Quantity LITTLE_CPU = new Quantity("100m");
 
-  /// Long enough to finish a switchover, which takes at most a minute.
+  /// The termination grace period. It is long enough to finish a switchover, which takes at most a
+  /// minute.
   private static final long STOP_SECONDS = 90;
 
-  /// How long a helper tolerates a failed node, instead of the default five minutes. Nothing is
-  /// copied in that time, and running two agents or replicators at once is safe.
+  /// How long an auxiliary pod tolerates a failed node, instead of the default five minutes.
+  /// Backups or replication stop until the pod is replaced, and running two agents or replicators
+  /// at once is safe.
   private static final long NODE_FAILURE_TOLERATION_SECONDS = 15;
 
   final Flags flags;
@@ -50,7 +52,7 @@ final class AuxiliaryPodBuilder {
     this.view = view;
     this.kind = kind;
     this.flags = new Flags(command).add("port", AuxiliaryClient.PORT);
-    // Drop the members' spread and anti-affinity rules, which could leave no node for the helper.
+    // Drop the members' spread and anti-affinity rules, which could leave no node for this pod.
     this.pod =
         StatefulSets.basePod(view)
             .withTopologySpreadConstraints(List.of())
@@ -141,8 +143,8 @@ final class AuxiliaryPodBuilder {
     }
   }
 
-  /// Schedules the helper on the node of the pod with these labels, whose ReadWriteOnce volume it
-  /// mounts.
+  /// Schedules this pod on the same node as the pod with these labels, so that both can mount one
+  /// ReadWriteOnce volume.
   void shareNodeWith(Map<String, String> labels) {
     pod.editOrNewAffinity()
         .withNewPodAffinity()
@@ -156,7 +158,8 @@ final class AuxiliaryPodBuilder {
         .endAffinity();
   }
 
-  /// A member's node may not have room for a second request of the member's size.
+  /// Limits the CPU request, because a member's node may lack the capacity for a second request as
+  /// large as the member's.
   void capCpuRequest() {
     Quantity request = container.buildResources().getRequests().get("cpu");
     if (request != null && request.compareTo(LITTLE_CPU) > 0) {

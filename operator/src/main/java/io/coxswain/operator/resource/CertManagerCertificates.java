@@ -33,7 +33,8 @@ final class CertManagerCertificates {
   private static ObjectNode spec(ClusterView view, Plane plane) {
     CertificateProfile profile = CertificateProfile.of(view, plane);
     ObjectNode spec = JSON.createObjectNode().put("secretName", plane.issuedName(view.names()));
-    // Java refuses a certificate whose issuer has no name, as a self-signed one would without this.
+    // Set a subject, because a self-signed certificate would otherwise have an empty issuer name,
+    // which Java rejects.
     spec.putObject("subject").putArray("organizations").add(view.names().name());
     spec.putObject("privateKey").put("rotationPolicy", "Always");
     for (String host : profile.hosts()) {

@@ -38,8 +38,8 @@ final class DisruptionBudgets {
     if (voters <= 1) {
       return Optional.empty();
     }
-    // A learner about to be promoted has unknown links, so it cannot stand in for a connected
-    // voter.
+    // Add one for a learner that is about to be promoted. Its links are unknown, so its pod must
+    // not count as a connected voter.
     int connected =
         ConnectedQuorum.minAvailable(view)
             + (MemoryUpdate.caughtUpLearner(view).isPresent() ? 1 : 0);

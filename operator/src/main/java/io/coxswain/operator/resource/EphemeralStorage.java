@@ -16,10 +16,11 @@ public final class EphemeralStorage {
   private static final String RESOURCE = "ephemeral-storage";
   private static final String NEED_ANNOTATION = "coxswain.dev/working-files-mebibytes";
 
-  /// For the changes that the agent buffers while the backup storage is unreachable.
+  /// The space for the changes that the agent buffers while the backup storage is unreachable.
   private static final long BUFFER_MEBIBYTES = 1024;
 
-  /// The most that GKE Autopilot accepts. More would not fit on a node with a 20 GiB disk either.
+  /// The largest request that GKE Autopilot accepts. A larger one would not fit on a node with a 20
+  /// GiB disk either.
   private static final long REQUEST_MEBIBYTES_MAX = 10 * 1024;
 
   private EphemeralStorage() {}

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The ingress rules of member and helper pods. The kubelet's probes need none, because a pod's own node can always connect: Kubernetes
-/// requires that of every network plugin.
+/// Builds the ingress rules of member and auxiliary pods. The kubelet's probes need no rule,
+/// because Kubernetes requires every network plugin to allow connections from a pod's own node.
 final class NetworkPolicies {
   /// Kubernetes sets this label on every namespace.
   private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
@@ -33,7 +33,7 @@ final class NetworkPolicies {
 
   private NetworkPolicies() {}
 
-  /// The members' policy and the helpers' policy; empty unless the spec enables them.
+  /// The policies for the members and the auxiliary pods; empty unless the spec enables them.
   static List<NetworkPolicy> desired(ClusterView view, PlanSettings settings) {
     NetworkPolicySpec wanted = view.spec().wantedNetworkPolicy();
     if (!wanted.wanted()) {

@@ -45,7 +45,7 @@ final class PodSettings {
     return merge(wanted.map(PodSpec::labels).orElse(Map.of()), own);
   }
 
-  /// The merged labels for a helper pod, without those that select members. With them, the helper
+  /// The merged labels for an auxiliary pod, without those that select members. With them, the pod
   /// would match the Services and the PDB, or a required anti-affinity would keep it off the
   /// members' nodes.
   Map<String, String> helperLabels(Map<String, String> own) {

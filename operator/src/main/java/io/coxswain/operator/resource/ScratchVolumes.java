@@ -19,12 +19,13 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.Map;
 import java.util.Optional;
 
-/// Makes `/tmp` writable without an `emptyDir`, for which `kubectl drain` needs a flag. The backup agent and restores keep their working files
-/// there, and `jcmd` reaches a JVM through a socket in it.
+/// Makes `/tmp` writable without an `emptyDir`, which would make `kubectl drain` require
+/// `--delete-emptydir-data`. The backup agent and restore pods keep their working files in `/tmp`,
+/// and `jcmd` reaches a JVM through a socket there.
 public final class ScratchVolumes {
   static final String PATH = "/tmp";
 
-  /// Marks Coxswain's container among those that a webhook adds.
+  /// The argument that distinguishes Coxswain's container from sidecars that a webhook adds.
   private static final String FLAG = "--scratch=" + PATH;
 
   private static final String NAME = "scratch";
@@ -33,13 +34,15 @@ public final class ScratchVolumes {
 
   private ScratchVolumes() {}
 
-  /// For a pod that has a PVC of its own and no working files: a directory on that volume.
+  /// Mounts a subdirectory of the volume at `/tmp`, for a pod that has its own PVC and no working
+  /// files.
   static VolumeMount directoryOf(String volume) {
     return new VolumeMountBuilder().withName(volume).withMountPath(PATH).withSubPath("tmp").build();
   }
 
-  /// For a pod with working files: the volume of `spec.backup.scratch`, or else the container's writable layer. The image's other
-  /// directories belong to root, so the process can write only `/tmp`.
+  /// Gives a pod space for working files at `/tmp`: the volume of `spec.backup.scratch`, or else
+  /// the container's writable layer. The image's other directories belong to root, so the process
+  /// can write only to `/tmp`.
   static void provide(ClusterView view, PodSpecBuilder pod, ContainerBuilder container) {
     Optional<ScratchSpec> scratch =
         Optional.ofNullable(view.spec().backup()).map(BackupSpec::scratch);
@@ -78,7 +81,8 @@ public final class ScratchVolumes {
         .build();
   }
 
-  /// Users list the volumes of their sidecars in the same annotation.
+  /// The value of the autoscaler's safe-to-evict annotation with the scratch volume added. The
+  /// existing value is kept, because users list their sidecars' volumes in it.
   private static String evictable(PodTemplateSpec pod) {
     String users = pod.getMetadata().getAnnotations().get(SAFE_TO_EVICT);
     return users == null ? NAME : users + "," + NAME;

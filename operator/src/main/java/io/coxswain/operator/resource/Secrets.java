@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 final class Secrets {
   private Secrets() {}
 
-  /// The Secrets in use, and the unused ones whose retention has to change.
+  /// The desired Secrets, plus unused ones whose owner reference must change to match
+  /// `whenDeleted`.
   static List<Secret> of(ClusterView view) {
     Map<String, SecretView> desired = Certificates.desired(view);
     return Stream.concat(

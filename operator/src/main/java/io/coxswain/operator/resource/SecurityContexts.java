@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.SeccompProfile;
 import java.util.Optional;
 
-/// The security context of member and helper pods.
+/// The security context of member and auxiliary pods.
 final class SecurityContexts {
-  /// The images' user.
+  /// The UID of the non-root user in Coxswain's images.
   private static final long USER = 65532;
 
   private SecurityContexts() {}

@@ -35,7 +35,8 @@ public final class ServiceAccounts {
         .build();
   }
 
-  /// The object to apply. Only a ServiceAccount with pull secrets depends on the existing object, which is then read.
+  /// Returns the object to apply. A ServiceAccount with pull secrets is merged with the existing
+  /// one, which `read` fetches. Any other object is returned unchanged.
   public static HasMetadata merged(
       HasMetadata wanted, Function<ServiceAccount, Optional<ServiceAccount>> read) {
     return wanted instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 
-/// Builds the client, peer and helper Services.
+/// Builds the client Service, the peer Service and the Services of auxiliary pods.
 final class Services {
   private static final ServicePort CLIENT = port("client", ClusterNames.CLIENT_PORT);
   private static final ServicePort PEER = port("peer", ClusterNames.PEER_PORT);
@@ -40,9 +40,9 @@ final class Services {
         .build();
   }
 
-  /// A headless Service that declares a helper's ports. The operator calls helpers by pod IP, which
-  /// a service mesh allows only for the ports of a Service. A source etcd also uses this name to
-  /// reach an importer that has joined it as a learner.
+  /// A headless Service that declares an auxiliary pod's ports. The operator calls these pods by
+  /// IP, which a service mesh allows only for the ports of a Service. A source etcd also uses this
+  /// Service's name to reach an importer that has joined it as a learner.
   static Service helper(ClusterView view, AuxiliaryPod kind) {
     ImportSpec source = view.spec().importFrom();
     boolean learner = kind == AuxiliaryPod.IMPORT && source != null && source.learner() != null;
@@ -75,8 +75,8 @@ final class Services {
         .build();
   }
 
-  /// Declared as opaque TCP. A service mesh that detects gRPC retries `UNAVAILABLE`, which would
-  /// apply a write that timed out twice.
+  /// Builds a port that is declared as opaque TCP. A service mesh that detects gRPC retries on
+  /// `UNAVAILABLE`, so a write that timed out could be applied twice.
   private static ServicePort port(String name, int number) {
     return new ServicePortBuilder()
         .withName(name)

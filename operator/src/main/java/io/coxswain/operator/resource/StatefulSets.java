@@ -103,8 +103,8 @@ public final class StatefulSets {
         .build();
   }
 
-  /// The part that the members' pods share with the helpers'. It has no `emptyDir`, not even for `/tmp`: `kubectl drain` and the cluster
-  /// autoscaler refuse to evict a pod with one.
+  /// The pod settings that member and auxiliary pods share. There is no `emptyDir`, not even for
+  /// `/tmp`, because `kubectl drain` and the cluster autoscaler refuse to evict a pod with one.
   static PodSpecBuilder basePod(ClusterView view) {
     return PodSettings.of(view)
         .applyScheduling(new PodSpecBuilder())

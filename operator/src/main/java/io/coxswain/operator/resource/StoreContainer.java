@@ -71,7 +71,7 @@ final class StoreContainer {
         .build();
   }
 
-  /// The settings shared by the store container and the helper containers.
+  /// The settings shared by the store container and the containers of auxiliary pods.
   static ContainerBuilder base(ClusterView view, VersionStatus version) {
     return new ContainerBuilder()
         .withImage(version.image())
@@ -87,7 +87,8 @@ final class StoreContainer {
         .endSecurityContext();
   }
 
-  /// The kubelet sleeps, because the image has no shell and no `sleep`.
+  /// A `preStop` hook with the kubelet's built-in sleep action, because the image has no shell and
+  /// no `sleep` binary.
   private static Lifecycle pauseBeforeStop() {
     return new LifecycleBuilder()
         .withNewPreStop()
