@@ -22,10 +22,11 @@ public final class DataDirectoryExport {
   private final WriteAheadLog wal;
   private final RecoveredLog log;
 
-  /// Where the export ends.
+  /// The position in the Raft log at which the export ends.
   ///
-  /// @param beforeIndex the first entry to leave out; empty: the whole WAL is applied
-  /// @param term that entry's term. By Raft's log matching, a WAL with this entry agrees with the cluster's in all earlier ones
+  /// @param beforeIndex the first entry to exclude, or empty to apply the whole WAL
+  /// @param term that entry's term. By Raft's log matching property, a WAL that has this entry also
+  ///     has the cluster's earlier entries.
   public record End(OptionalLong beforeIndex, OptionalLong term) {}
 
   private DataDirectoryExport(WriteAheadLog wal, RecoveredLog log) {

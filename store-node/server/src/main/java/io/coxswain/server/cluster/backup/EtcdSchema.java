@@ -58,7 +58,7 @@ final class EtcdSchema {
     return ByteString.copyFrom(new byte[] {(byte) (value ? 1 : 0)});
   }
 
-  /// For the checksum that follows the database in a snapshot.
+  /// Returns a new digest for the checksum that follows the database in a snapshot file.
   static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

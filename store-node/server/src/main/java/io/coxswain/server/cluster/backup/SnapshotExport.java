@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 final class SnapshotExport implements ExportLane.Work {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotExport.class);
 
-  /// Four times etcd's size, because each message costs a context switch at both ends.
+  /// The payload size of one response. It is four times etcd's, because each message costs a
+  /// context switch at both ends.
   private static final int BLOB_BYTES = 128 << 10;
 
   private final Consumer<SnapshotResponse> out;

@@ -16,7 +16,7 @@ import java.util.Set;
 public record SnapshotFile(BoltReader buckets, String sha256) {
   private static final int CHECKSUM_BYTES = 32;
 
-  /// Pages are multiples of this, so the length of a file tells whether a checksum follows them.
+  /// The page size is a multiple of this, so a file's length shows whether it ends with a checksum.
   private static final int SECTOR_BYTES = 512;
 
   private static final int READ_BYTES = 256 << 10;

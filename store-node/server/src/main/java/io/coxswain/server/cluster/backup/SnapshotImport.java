@@ -38,7 +38,7 @@ public final class SnapshotImport {
 
   private static final int BATCH_BYTES = 1 << 20;
 
-  /// Files before 3.6 name no version.
+  /// The supported storage versions. Files from etcd before 3.6 do not record a version.
   private static final Pattern KNOWN_VERSION = Pattern.compile("3\\.[4-7]\\.\\d+");
 
   private final BoltReader buckets;

@@ -57,7 +57,8 @@ public final class Bootstrap {
     this.directoryId = new DirectoryId(disk, randomness);
     this.reverted = new RevertMarker(disk);
     this.config = config;
-    // The members of a site may share the address and port of a gateway that routes by name.
+    // With sites, host names are compared without resolving them, because a site's members may
+    // share the address and port of a gateway that routes by name.
     this.urls = config.site().getName().isEmpty() ? urls : new UrlComparison(Optional::of);
   }
 
@@ -198,7 +199,8 @@ public final class Bootstrap {
     };
   }
 
-  /// A restore leaves a log that begins at a snapshot, in term 1. The first election ends that term.
+  /// Whether the member was restored and has seen no election since. A restore creates a log that
+  /// starts at a snapshot in term 1, and the first election raises the term.
   static boolean isNewlyRestored(RecoveredLog log) {
     return log.snapshot().index() > 0 && log.hardState().term() == 1;
   }

@@ -104,8 +104,8 @@ public final class BootstrapAnswers {
     return members().isRemoved(memberId);
   }
 
-  /// Whether the member is unknown here although only this member can have added it. If so, reports
-  /// the data loss to `onLost`.
+  /// Whether a call from `memberId` proves that this member has lost its data: only this member can
+  /// have added the caller, yet it has no record of it. If so, also calls `onLost`.
   public boolean revealsDataLoss(long memberId) {
     if (!origin.singleMemberGuard().alone() || memberId == self.memberId()) {
       return false;

@@ -43,7 +43,7 @@ public final class DirectoryId {
   public long getOrCreate() throws IOException {
     long id = read();
     if (id == NONE) {
-      // Odd, so that it is never NONE.
+      // Setting the lowest bit ensures that the ID is never NONE.
       id = randomness.nextLong() | 1;
       DirectoryIds.createMemberDirectory(disk);
       file.replace("%016x".formatted(id));

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// has registered its directory ([Bootstrap]), so a lost disk is detected without tracking
 /// individual votes. Thread-safe.
 public final class DirectoryIds {
-  /// Only fabricated member IDs can reach this limit.
+  /// The maximum number of registrations. Only requests with fabricated member IDs can reach it.
   private static final int COUNT_MAX = 4096;
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryIds.class);

@@ -69,10 +69,11 @@ public final class EtcdConversion {
     }
   }
 
-  /// Everything is durable when this returns.
+  /// Converts etcd's data and writes it to `target`. All files are durable when this returns.
   ///
   /// @param target an empty data directory
-  /// @throws IllegalArgumentException with the reason, if etcd's files contradict each other or are of an unsupported release
+  /// @throws IllegalArgumentException with the reason, if etcd's files contradict each other or
+  ///     come from an unsupported release
   public void run(Disk target, StateStore.Opener stores, Settings settings) throws IOException {
     if (isRestored()) {
       var _ = new Restore(target, stores, settings.memory(), settings.timing()).run(asRestore());

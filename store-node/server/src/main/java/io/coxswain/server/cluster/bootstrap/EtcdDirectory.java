@@ -29,7 +29,7 @@ public final class EtcdDirectory {
   private final Disk data;
   private final Optional<Disk> walDir;
 
-  /// Performs the conversion itself.
+  /// Converts etcd's files to Coxswain's format.
   public interface Converter {
     /// Writes the converted data directory to this subdirectory, and its WAL to `--wal-dir` if that
     /// is set.
@@ -52,7 +52,9 @@ public final class EtcdDirectory {
         : Optional.empty();
   }
 
-  /// @throws StoreFault `LOG_DAMAGED`
+  /// Opens etcd's WAL for reading.
+  ///
+  /// @throws StoreFault `LOG_DAMAGED` if the WAL is corrupt
   public ReadOnlyLog readLog() throws IOException {
     return new ReadOnlyLog(walDisk(), walPath());
   }

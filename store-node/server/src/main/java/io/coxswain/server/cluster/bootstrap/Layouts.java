@@ -19,15 +19,15 @@ public final class Layouts {
 
   private Layouts() {}
 
-  /// Checks that `member` can be replaced as a whole.
+  /// Checks that the directory `member` can be replaced as a whole.
   ///
-  /// @param happened the first clause of the fault
+  /// @param happened the start of the error message, which says what failed
   public static void requireReplaceable(Disk disk, FaultCode code, String happened)
       throws IOException {
     refuseAttachment(disk.attachments(DataLayout.MEMBER).stream().findFirst(), code, happened);
   }
 
-  /// Checks that `member` can also be exchanged with a staged directory.
+  /// Checks that the directory `member` can be replaced, and swapped with a staged directory.
   public static void requireSwappable(Disk disk, FaultCode code, String happened)
       throws IOException {
     requireReplaceable(disk, code, happened);

@@ -294,7 +294,7 @@ public final class QuorumRecovery {
     }
   }
 
-  /// Odd, so that it is never 0, which stands for no cluster or incarnation.
+  /// Returns a random cluster or incarnation ID. It is odd so that it is never 0, which means none.
   private long randomId() {
     return randomness.nextLong() | 1;
   }

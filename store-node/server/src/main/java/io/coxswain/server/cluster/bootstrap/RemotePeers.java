@@ -36,7 +36,8 @@ public final class RemotePeers implements Bootstrap.Census {
   private static final int ROUNDS_PER_NOTICE = 50;
   private static final int BRIEF_ROUNDS_MAX = 3;
 
-  /// An initial member learns of the current voters only from another initial member.
+  /// Advice for an initial member that gets no response. It knows only the other initial members,
+  /// so it cannot find the current voters if all of those were removed.
   private static final String JOIN_INSTEAD =
       ". If the cluster already runs and has removed all of them, restart this member with"
           + " --initial-cluster-state=existing and the current members in --initial-cluster";
@@ -122,7 +123,8 @@ public final class RemotePeers implements Bootstrap.Census {
     return plan;
   }
 
-  /// The responses of the addresses that are up. A host that is down delays the start by a few rounds at most.
+  /// Returns the responses of the reachable addresses. A host that is down delays the start by a
+  /// few rounds at most.
   private List<RecallReply> pollBriefly(List<List<URI>> addresses) throws InterruptedException {
     RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
     List<RecallReply> replies = recall.sendRound();
@@ -179,7 +181,8 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  /// Returns the number of replies from voters. Other replies are ignored.
+  /// Checks that no voter has a record of the member, and returns the number of voters that
+  /// replied. Other replies are ignored.
   ///
   /// @throws StoreFault if a voter reports that the member has run before or was removed
   public static int requireUnknown(List<RecallReply> replies, long memberId) {

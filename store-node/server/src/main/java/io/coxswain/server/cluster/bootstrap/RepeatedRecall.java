@@ -93,7 +93,8 @@ final class RepeatedRecall {
     return attempts.values().stream().anyMatch(calls -> calls.stream().noneMatch(Future::isDone));
   }
 
-  /// Why addresses have not responded, in parentheses for the end of a message; empty if all have.
+  /// Describes why addresses have not responded, as a parenthesized suffix for a log message. Empty
+  /// if all have responded.
   String failures() {
     return failures.isEmpty() ? "" : " (%s)".formatted(String.join("; ", failures));
   }

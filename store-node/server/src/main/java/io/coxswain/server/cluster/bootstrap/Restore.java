@@ -100,7 +100,7 @@ public final class Restore {
   public Restored run(Request request) throws IOException {
     begin(disk);
     SnapshotFile file = request.source().open();
-    // The IDs derive from this text, which must stay as released: members of two versions may
+    // The IDs derive from this text. Do not change it, because members of different releases may
     // restore the same cluster.
     String follows =
         request.follows() == Follows.PRIMARY
@@ -121,7 +121,8 @@ public final class Restore {
     List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).recoverCurrent(0))) {
       content = SnapshotImport.run(file, store, memory, request.bumpRevision());
-      // An import must accept every write that its source has accepted, so it runs without limits.
+      // An import from etcd must accept every write that etcd has accepted, so it gets no tenant
+      // limits.
       TenantAccounts.restore(
           store, request.follows() == Follows.ETCD ? List.of() : content.tenants());
       try (StateStore.View view = store.view();

@@ -17,9 +17,9 @@ public final class RevertMarker {
     this.file = new AtomicFile(disk, DataLayout.MEMBER, "reverted");
   }
 
-  /// Writes the marker, and returns the fault that must end this process.
+  /// Writes the marker, and returns the fault with which this process must exit.
   ///
-  /// @param index an entry that `peer` knows this member to have had
+  /// @param index the index of an entry that this member once had, according to `peer`
   public StoreFault record(long peer, long index) {
     String evidence = "member %x remembers that it had Raft log entry %d".formatted(peer, index);
     StoreFault fault = fault(evidence);

@@ -23,10 +23,10 @@ import java.util.Optional;
 /// @param alone whether the log lists only this member, or does not exist yet
 /// @param logIsComplete whether the log starts at the first entry, and so holds every membership change
 public record SingleMemberGuard(boolean alone, boolean logIsComplete) {
-  /// For all other members, whose data directories are registered with their peers.
+  /// A guard that never fails, for members whose data directories are registered with their peers.
   public static final SingleMemberGuard NONE = new SingleMemberGuard(false, false);
 
-  /// For a member that is about to bootstrap a single-member cluster.
+  /// The guard for a member that is about to bootstrap a single-member cluster.
   public static final SingleMemberGuard BOOTSTRAPPING = new SingleMemberGuard(true, true);
 
   /// The index of the entry that adds the initial member.

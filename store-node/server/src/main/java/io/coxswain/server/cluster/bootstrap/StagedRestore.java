@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 public final class StagedRestore {
   private static final Logger LOG = LoggerFactory.getLogger(StagedRestore.class);
 
-  /// Not a valid name for `--stage`.
+  /// A staged restore is moved here before deletion. The name is invalid for `--stage`, so it
+  /// cannot collide with a restore.
   private static final String DISCARDED = DataLayout.STAGED + "/.discarded";
 
   private StagedRestore() {}

@@ -41,9 +41,9 @@ public final class WalOwner {
     this.walOwnerFile = new AtomicFile(disk, DataLayout.WAL, DataLayout.OWNER_FILE);
   }
 
-  /// Checks the WAL, if there is one, and changes nothing.
+  /// Checks that the WAL, if there is one, belongs to this data directory. Changes nothing.
   ///
-  /// @throws StoreFault `WAL_DIR_MISMATCH`
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if it does not
   public void check() throws IOException {
     if (!disk.exists(DataLayout.WAL) || disk.exists(DataLayout.RESTORING)) {
       return;
@@ -106,7 +106,8 @@ public final class WalOwner {
     return true;
   }
 
-  /// Marks a WAL that has passed [#check()] or was just written. May be interrupted anywhere.
+  /// Writes the owner files for a WAL that has passed [#check()] or was just created. A crash at
+  /// any point is safe.
   public void mark(Randomness randomness) throws IOException {
     String text = read(walOwnerFile).orElse(null);
     if (text == null) {

@@ -30,7 +30,7 @@ final class WalReplacement {
     this.disk = disk;
   }
 
-  /// Runs steps 1 to 4.
+  /// Replaces the WAL by running all four steps in the class comment.
   ///
   /// @param old the open WAL to replace
   /// @param base its contents when it was opened; the new WAL starts at the same snapshot
@@ -62,7 +62,7 @@ final class WalReplacement {
     finish();
   }
 
-  /// Runs steps 3 and 4 if a replacement has completed step 2, and otherwise does nothing.
+  /// Moves a completely written new WAL into place (steps 3 and 4). Does nothing if there is none.
   void finish() throws IOException {
     if (!disk.exists(DataLayout.WAL_RECOVERED)) {
       return;

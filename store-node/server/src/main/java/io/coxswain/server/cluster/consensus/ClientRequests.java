@@ -59,12 +59,13 @@ final class ClientRequests {
     reads.add(read);
   }
 
-  /// Linearizable reads that failed, since the start. Any thread.
+  /// The number of linearizable reads that have failed since startup. Thread-safe.
   long failedReads() {
     return reads.failedReads();
   }
 
-  /// Rounds of linearizable reads that had no response in the usual time, since the start. Any thread.
+  /// The number of ReadIndex rounds since startup that exceeded the slow-read threshold.
+  /// Thread-safe.
   long slowReadRounds() {
     return reads.slowRounds();
   }
@@ -183,7 +184,8 @@ final class ClientRequests {
     reads.fail(read -> read.startNanos() - oldestNanos <= 0, WireError.TIMEOUT);
   }
 
-  /// Fails all writes and reads. A membership change may be the removal itself, and keeps waiting for its response.
+  /// Fails all pending writes and reads after this member was removed. Membership changes keep
+  /// waiting for their responses, because one of them may be that removal.
   void failAsStopped(long nowNanos) {
     pending.requests().expire(nowNanos, _ -> WireError.STOPPED);
     reads.fail(_ -> true, WireError.STOPPED);

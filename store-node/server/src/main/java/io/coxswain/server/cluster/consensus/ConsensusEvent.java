@@ -34,7 +34,7 @@ public sealed interface ConsensusEvent {
   /// to the calls that waited for them.
   record TermApplied(long term) implements ConsensusEvent {}
 
-  /// A request to append.
+  /// A client request to append to the Raft log.
   record Propose(long requestId, Payload payload, WriteClaim claim) implements ConsensusEvent {
     /// Creates a request that cannot be withdrawn.
     public Propose(long requestId, Payload payload) {
@@ -61,7 +61,8 @@ public sealed interface ConsensusEvent {
   /// A linearizable read. `reader` completes once everything committed before the read is applied.
   record Read(CompletableFuture<Void> reader, long startNanos) implements ConsensusEvent {}
 
-  /// The cluster has removed this member, so no entry or read index will arrive for the calls that wait.
+  /// The cluster has removed this member, so pending calls will never receive their entry or read
+  /// index.
   record Removed() implements ConsensusEvent {}
 
   /// Requests a leader transfer. `done` completes when the target is the leader.

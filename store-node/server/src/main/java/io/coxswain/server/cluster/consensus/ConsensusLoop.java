@@ -114,32 +114,33 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     this.sweepAtNanos = steppedAtNanos + SWEEP_NANOS;
   }
 
-  /// The latest published Raft state. Any thread.
+  /// The latest published Raft state. Thread-safe.
   public ConsensusView view() {
     return views.view();
   }
 
-  /// Whether this member leads. Any thread.
+  /// Whether this member is the leader. Thread-safe.
   public boolean isLeader() {
     return views.isLeader();
   }
 
-  /// Leader changes seen since the start. Any thread.
+  /// The number of leader changes seen since startup. Thread-safe.
   public long leaderChanges() {
     return views.leaderChanges();
   }
 
-  /// Linearizable reads that failed, since the start. Any thread.
+  /// The number of linearizable reads that have failed since startup. Thread-safe.
   public long failedReads() {
     return calls.failedReads();
   }
 
-  /// Rounds of linearizable reads that had no response in the usual time, since the start. Any thread.
+  /// The number of ReadIndex rounds since startup that exceeded the slow-read threshold.
+  /// Thread-safe.
   public long slowReadRounds() {
     return calls.slowReadRounds();
   }
 
-  /// Heartbeats sent late, since the start. Any thread.
+  /// The number of heartbeats sent late since startup. Thread-safe.
   public long lateHeartbeats() {
     return heartbeatDelays.lateCount();
   }
@@ -154,8 +155,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         deferred.releaseUpTo(sequence);
       }
       case ConsensusEvent.PeersRead() -> {
-        // A follower waits for the guard's full delay, because a leader on the same host was paused
-        // too and is about to send its heartbeat.
+        // A follower with a leader ignores this event and waits for the timer guard's full delay.
+        // If the leader runs on the same host, it was paused too and is about to send its
+        // heartbeat.
         if (isLeader() || view().leader() == 0) {
           timerGuard.onPeersRead();
         }
@@ -273,7 +275,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     // 3. Install and send snapshots.
     ready.snapshotToInstall().ifPresent(outlets::installSnapshot);
     ready.snapshotsToSend().forEach(outlets::sendSnapshot);
-    // 4. Apply in order, then serve the reads that wait for it.
+    // 4. Apply committed entries in order, then serve the reads that wait for them.
     if (!ready.committed().isEmpty()) {
       outlets.apply(new ApplierEvent.Committed(ready.committed()));
     }

@@ -27,17 +27,17 @@ public final class ConsensusViews {
             status.conf().isLearner(id));
   }
 
-  /// The latest published Raft state. Any thread.
+  /// The latest published Raft state. Thread-safe.
   public ConsensusView view() {
     return view;
   }
 
-  /// Whether this member leads. Any thread.
+  /// Whether this member is the leader. Thread-safe.
   public boolean isLeader() {
     return view.role() == RoleKind.LEADER;
   }
 
-  /// Leader changes seen since the start. Any thread.
+  /// The number of leader changes seen since startup. Thread-safe.
   long leaderChanges() {
     return leaderChanges.get();
   }

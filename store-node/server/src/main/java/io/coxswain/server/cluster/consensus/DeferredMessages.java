@@ -12,7 +12,8 @@ final class DeferredMessages {
   private final Consumer<Message> send;
   private final ArrayDeque<Held> held = new ArrayDeque<>();
 
-  /// If `needsSync` is false, the messages wait only for the ones ahead of them.
+  /// The deferred messages of one Ready. If `needsSync` is false, they wait only for the messages
+  /// ahead of them.
   private record Held(long sequence, boolean needsSync, List<Message> messages) {}
 
   DeferredMessages(Consumer<Message> send) {

@@ -47,7 +47,7 @@ public final class ElectionWarmUp {
     }
   }
 
-  /// Runs the warm-up, which takes tens of milliseconds. Any thread.
+  /// Runs the warm-up, which takes tens of milliseconds. It may run on any thread.
   ///
   /// @return the status of the last leader
   public static RaftStatus run() {

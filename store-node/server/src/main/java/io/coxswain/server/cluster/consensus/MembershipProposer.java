@@ -76,7 +76,8 @@ public final class MembershipProposer implements Membership {
     return promotions;
   }
 
-  /// Whether a client has requested this member's removal here, and so may wait for the response while the member stops.
+  /// Whether a client has asked this member to remove itself. That client may still be waiting for
+  /// its response while the member shuts down.
   public boolean wasAskedToRemoveItself() {
     return askedToRemoveItself;
   }
@@ -149,7 +150,7 @@ public final class MembershipProposer implements Membership {
     }
   }
 
-  /// As [#propose], on behalf of a client of another member.
+  /// Checks and proposes a change that another member has forwarded. See [#propose].
   public void proposeFor(
       long member,
       long requestId,

@@ -15,7 +15,8 @@ public record PendingCalls(
     PendingRequests<Proposals.Applied> requests,
     PendingRequests<Membership.Snapshot> changes)
     implements Callers.Waiting {
-  /// Far above what a busy member has in flight. Further requests are rejected.
+  /// The limit on pending requests, far above what a busy member has in flight. Further requests
+  /// are rejected.
   private static final int COUNT_MAX = 50_000;
 
   private static final int CHANGES_MAX = 64;

@@ -88,12 +88,12 @@ public final class ReadIndexBatches {
     fail(queued, filter, error);
   }
 
-  /// Reads that failed, since the start. Any thread.
+  /// The number of reads that have failed since startup. Thread-safe.
   long failedReads() {
     return failed.get();
   }
 
-  /// Rounds that had no response in the usual time, since the start. Any thread.
+  /// The number of rounds since startup that exceeded the slow-read threshold. Thread-safe.
   public long slowRounds() {
     return slow.sum();
   }

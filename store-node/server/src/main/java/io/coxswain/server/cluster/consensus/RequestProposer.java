@@ -163,8 +163,8 @@ public final class RequestProposer implements Proposals, Reads {
     closed = true;
   }
 
-  /// Fails the writes and reads in flight at a removed member, so that their clients move to another one. As after a timeout, a write may
-  /// still have been committed.
+  /// Fails the writes and reads in flight after this member was removed, so that their clients
+  /// switch to another member. As after a timeout, a failed write may still have been committed.
   public void failInFlight() {
     var _ = consensus.offer(new ConsensusEvent.Removed());
   }

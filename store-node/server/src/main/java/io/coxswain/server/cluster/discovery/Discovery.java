@@ -36,9 +36,10 @@ public final class Discovery {
             urls.stream().map(url -> config.name() + "=" + url).sorted().collect(joining(",")));
   }
 
-  /// Waits for as long as the discovery service is unreachable or members are missing.
+  /// Registers this member and returns the initial cluster. Blocks while the discovery service is
+  /// unreachable or too few members have registered.
   ///
-  /// @throws ConfigRefused if waiting cannot help
+  /// @throws ConfigRefused if the flags or the registry are invalid, or the cluster is full
   public static InitialCluster run(NodeConfig config, DiscoverySettings settings, HostFiles files)
       throws InterruptedException {
     if (config.bootstrap().state() == NodeConfig.Bootstrap.State.EXISTING) {

@@ -20,14 +20,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The keys of one discovery token, laid out as etcd does.
+/// Reads and writes the keys of one discovery token, using etcd's key layout.
 final class Registry implements AutoCloseable {
   private final Connection connection;
   private final Duration timeout;
   private final String prefix;
 
+  /// One member's registration.
+  ///
   /// @param id the member ID in hexadecimal
-  /// @param urls as in `--initial-cluster`
+  /// @param urls its name and peer URLs, in the format of `--initial-cluster`
   record Entry(String id, String urls) {}
 
   Registry(DiscoverySettings settings, String token, HostFiles files) {

@@ -183,7 +183,8 @@ public final class ForwardCodec {
     });
   }
 
-  /// A newer leader may name an error that this version does not know.
+  /// Returns the error with this name, or `UNHEALTHY` if it is unknown, as an error from a newer
+  /// release can be.
   private static WireError errorOf(String name) {
     for (WireError error : WireError.values()) {
       if (error.name().equals(name)) {

@@ -15,13 +15,15 @@ import java.util.function.LongFunction;
 /// partitioned leader never responds, and a short lease would expire before the request timed out.
 /// Thread-safe.
 final class LeaderCalls {
-  /// A new leader rejects requests until it has applied its first entry.
+  /// The retry limit after a leader change. Retries are needed because a new leader rejects
+  /// requests until it has applied its first entry.
   private static final int RETRIES_MAX = 3;
 
   private final LeaderFeed leaders;
   private final Reads reads;
 
-  /// Ordered, so that the simulation is deterministic. Guarded by `this`.
+  /// The calls in flight, in insertion order so that the simulation is deterministic. Guarded by
+  /// `this`.
   private final Set<Call<?>> waiting = new LinkedHashSet<>();
 
   LeaderCalls(LeaderFeed leaders, Reads reads) {
@@ -93,7 +95,7 @@ final class LeaderCalls {
           });
     }
 
-    /// Returns false if another attempt has replaced this one.
+    /// Ends an attempt. Returns false if a later attempt has replaced it.
     private boolean end(int attempt) {
       synchronized (LeaderCalls.this) {
         boolean latest = attempt == attempts - 1;
@@ -110,7 +112,8 @@ final class LeaderCalls {
       if (notLeader && attempt > 0 && attempt < RETRIES_MAX) {
         retry(List.of(this));
       } else if (notLeader) {
-        // Any member serves these calls, and clients do not retry "not leader".
+        // Report a leader change instead. Clients expect any member to serve these calls, and do
+        // not retry "not leader".
         result.completeExceptionally(new RequestFailed(WireError.LEADER_CHANGED));
       } else {
         result.completeExceptionally(failure);

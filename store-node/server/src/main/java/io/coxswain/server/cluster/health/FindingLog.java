@@ -15,7 +15,8 @@ public final class FindingLog {
     return one.getCause().equals(other.getCause()) && one.getCulprit().equals(other.getCulprit());
   }
 
-  /// Logs the difference between two lists.
+  /// Logs the findings that have appeared, changed their severity or cleared between `before` and
+  /// `after`.
   public static void changes(List<Finding> before, List<Finding> after) {
     for (Finding now : after) {
       if (before.stream()

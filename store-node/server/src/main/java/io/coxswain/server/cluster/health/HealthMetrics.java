@@ -11,7 +11,7 @@ public final class HealthMetrics {
 
   private HealthMetrics() {}
 
-  /// The values are computed at each scrape.
+  /// Registers the health metrics. Their values are computed at each scrape.
   public static void bind(Metrics metrics, Supplier<Health> health) {
     metrics.registerCallback(
         HealthMetric.SICK, () -> health.get().getSickness() == Health.Sickness.NONE ? 0 : 1);

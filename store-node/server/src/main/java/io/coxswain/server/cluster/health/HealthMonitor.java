@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The health lane. Each check gets the Raft status, evaluates this member, publishes the result and reports it to the other members.
+/// The lane that periodically checks this member's health. Each check gets the Raft status,
+/// evaluates the health rules, publishes the result and reports it to the other members.
 public final class HealthMonitor implements Lane<RaftStatus> {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
@@ -28,7 +29,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   /// The number of checks within [Deadlines#progress()].
   static final int CHECKS_PER_DEADLINE = 6;
 
-  /// Shorter findings accompany every restart of a member.
+  /// A finding is logged only after it has lasted this long, because every member restart causes
+  /// brief findings.
   private static final long LOGGED_AFTER_MILLIS = 10_000;
 
   private final Mailbox<RaftStatus> own;
@@ -43,10 +45,10 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private long dueNanos;
   private long checkedNanos;
 
-  /// The time since the start, without the pauses of this member.
+  /// How long this member has run since startup, excluding process pauses.
   private long runningNanos;
 
-  /// The member that the lane serves.
+  /// The monitor's dependencies.
   public record Context(
       Mailbox<ConsensusEvent> consensus,
       Supplier<List<Member>> members,
@@ -54,7 +56,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       HealthLinks network,
       Deadlines deadlines) {}
 
-  /// @param status the Raft status at the start
+  /// @param status the Raft status at startup
   public HealthMonitor(Mailbox<RaftStatus> own, Context member, RaftStatus status, Clock clock) {
     this.own = own;
     this.member = member;
@@ -71,7 +73,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     this.dueNanos = checkedNanos + intervalNanos();
   }
 
-  /// The result of the last check. Any thread.
+  /// The result of the last check. Thread-safe.
   public Health health() {
     return health;
   }

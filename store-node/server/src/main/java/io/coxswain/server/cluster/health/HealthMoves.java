@@ -17,12 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out the moves of [LeadershipRule] while this member leads. For the [HealthMonitor]'s lane.
+/// Transfers leadership or steps down when [LeadershipRule] tells this leader to. Confined to the
+/// lane of [HealthMonitor].
 final class HealthMoves {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthMoves.class);
 
-  /// A transfer that fails stops writes for an election timeout, so the next attempt waits for many times that.
+  /// The number of checks between two transfer attempts. It spans many election timeouts, because a
+  /// failed transfer blocks writes for one.
   private static final int RETRY_CHECKS = 20 * HealthMonitor.CHECKS_PER_DEADLINE;
 
   private final Mailbox<ConsensusEvent> consensus;
@@ -33,7 +35,8 @@ final class HealthMoves {
     this.consensus = consensus;
   }
 
-  /// Call it once per check. A move must be wanted in two checks in a row, because the members' reports arrive at different times.
+  /// Moves leadership if [LeadershipRule] asks for it in two consecutive checks. One check is not
+  /// enough, because the members' reports arrive at different times. Call this once per check.
   void consider(RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
     boolean leads = status.role() == RoleKind.LEADER;
     checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;

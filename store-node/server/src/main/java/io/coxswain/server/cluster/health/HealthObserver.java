@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/// Measures this member's links and lag once per check. For the [HealthMonitor]'s lane.
+/// Measures this member's peer links and lag once per health check. Confined to the lane of
+/// [HealthMonitor].
 final class HealthObserver {
 
   private final HealthLinks network;
@@ -38,8 +39,10 @@ final class HealthObserver {
     this.clock = clock;
   }
 
+  /// Collects the measurements for one health check.
+  ///
   /// @param before the result of the previous check
-  /// @param paused whether this check is late because this member did not run
+  /// @param paused whether a process pause delayed this check
   Observation observe(RaftStatus status, Health before, long nowMillis, boolean paused) {
     long deadline = deadlines.progress().toMillis();
     Map<Long, Reception.Signs> signs = network.takeSigns();
@@ -53,7 +56,8 @@ final class HealthObserver {
             .setCommitStalled(
                 commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);
 
-    // All links are probed, so that leadership does not move to links with the same fault.
+    // If one link looks blocked, probe the MTU of all links, so that leadership does not move to a
+    // member whose link has the same fault.
     boolean probeNow = track(status.id(), signs, paused);
     Map<Long, HealthReport> reports = new TreeMap<>();
     links.forEach((id, link) -> {
@@ -81,7 +85,7 @@ final class HealthObserver {
         deadline);
   }
 
-  /// Returns whether any link has just begun to look blocked.
+  /// Updates each link's tracker, and returns whether any link has just started to look blocked.
   private boolean track(long self, Map<Long, Reception.Signs> signs, boolean paused) {
     links.keySet().retainAll(signs.keySet());
     boolean suspect = false;
@@ -95,7 +99,7 @@ final class HealthObserver {
     return suspect;
   }
 
-  /// The highest index that a quorum without this member has applied.
+  /// The highest index that a quorum of voters has applied, not counting this member.
   private static long appliedByQuorum(List<Long> voters, Map<Long, Reception.Signs> signs) {
     long[] applied = new long[voters.size()];
     for (int i = 0; i < applied.length; i++) {

@@ -3,10 +3,11 @@ package io.coxswain.server.cluster.health;
 import io.coxswain.diagnosis.health.Observation.Lag;
 import java.util.ArrayDeque;
 
-/// Measures in time how far one log index lags behind another.
+/// Measures for how long one log index has lagged behind another.
 final class LagMeter {
 
-  /// Covers several times the longest lag that a rule tolerates.
+  /// The limit on stored samples. At one sample per check, they span several times the longest lag
+  /// that a health rule tolerates.
   private static final int MARKS_MAX = 64;
 
   private record Mark(long index, long dueMillis) {}
@@ -21,7 +22,7 @@ final class LagMeter {
       lastReached = reached;
       progressMillis = nowMillis;
     }
-    // A target can fall, for example when a new leader truncates the log.
+    // The target index can decrease, for example when a new leader truncates the log.
     missing.removeIf(mark -> mark.index() <= reached || mark.index() > target);
     if (target <= reached) {
       return Lag.NONE;

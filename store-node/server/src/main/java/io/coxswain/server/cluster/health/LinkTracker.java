@@ -7,13 +7,16 @@ import io.coxswain.diagnosis.health.Connectivity;
 import io.coxswain.server.cluster.peer.Reception;
 import java.util.Optional;
 
-/// Derives the state of the link to one member from its signs of life. Time is counted in checks, so a pause of this member does not count.
+/// Derives the state of the link to one peer from the traffic received from it. Time is measured in
+/// health checks, so that a pause of this process does not look like a silent peer.
 final class LinkTracker {
 
   private static final int BROKEN_CHECKS = HealthMonitor.CHECKS_PER_DEADLINE;
   private static final int LATE_CHECKS = BROKEN_CHECKS / 2;
 
-  /// After a restart or a repair, a member's links come back some seconds apart, which must not move leadership.
+  /// How many consecutive good checks a link needs to count as verified. After a restart or a
+  /// network repair, a member's links recover seconds apart, and that must not cause a leader
+  /// transfer.
   private static final int STABLE_CHECKS = 4 * BROKEN_CHECKS;
 
   private final long self;
@@ -27,8 +30,9 @@ final class LinkTracker {
   private long stableChecks;
   private boolean suspect;
 
-  /// A connection that a wrong MTU has blocked is dialled again, and then works until the next large entry. So the link stays blocked
-  /// until a probe passes.
+  /// Whether the link counts as blocked until an MTU probe passes. Normal traffic does not prove
+  /// recovery: a connection that an MTU mismatch has blocked is redialed, and then works until the
+  /// next large entry.
   private boolean blockedByMtu;
 
   LinkTracker(long self, long peer, MtuProbe probe) {
@@ -37,9 +41,10 @@ final class LinkTracker {
     this.probe = probe;
   }
 
-  /// Takes the signs of one check, and returns whether entries have just begun to be late while heartbeats pass.
+  /// Records the traffic received since the last check. Returns whether the append connection has
+  /// just become late while the control connection still works.
   ///
-  /// @param paused whether this member did not run for a while, so that it cannot vouch for the link
+  /// @param paused whether this process was paused, and so cannot tell if the link was stable
   boolean take(Reception.Signs signs, boolean paused) {
     everHeard |= signs.control();
     controlSilence = signs.control() ? 0 : controlSilence + 1;
@@ -56,7 +61,7 @@ final class LinkTracker {
     return suspect && !wasSuspect;
   }
 
-  /// Advances the probe, and returns this end's view of the link. Call it after [#take].
+  /// Advances the MTU probe, and returns this member's view of the link. Call it after [#take].
   LinkHealth evaluate(long nowMillis, boolean probeNow) {
     if (!everHeard || controlSilence >= BROKEN_CHECKS) {
       probe.reset();
@@ -72,7 +77,7 @@ final class LinkTracker {
         .build();
   }
 
-  /// The member's report, if it is fresh.
+  /// The peer's latest health report, or empty if there is no recent one.
   Optional<HealthReport> report() {
     return report;
   }

@@ -11,7 +11,8 @@ public final class MemberNames {
 
   private MemberNames() {}
 
-  /// Returns the unique names by member ID. etcd lets members share a name; findings use the IDs of those.
+  /// Returns the names by member ID, omitting empty and duplicate names. etcd allows members to
+  /// share a name, so findings refer to such members by ID.
   public static Map<Long, String> of(List<Member> members) {
     List<String> all = members.stream().map(Member::name).toList();
     return members.stream()

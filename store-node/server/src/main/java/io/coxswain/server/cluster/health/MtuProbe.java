@@ -18,10 +18,11 @@ final class MtuProbe {
   private static final long INTERVAL_MILLIS = 8000;
   private static final ForwardRequest SMALL = request(0);
 
-  /// Larger than a jumbo frame.
+  /// A request that is larger than a jumbo frame, and so fills a packet at any common MTU.
   private static final ForwardRequest LARGE = request(9216);
 
-  /// One failure may be a pause of either member.
+  /// The number of failed probes that causes a finding. A single failure may be due to a process
+  /// pause on either member.
   private static final int FAILURES_FOR_FINDING = 2;
 
   private enum Result {
@@ -53,7 +54,7 @@ final class MtuProbe {
         .build();
   }
 
-  /// Takes the result of a finished probe, and starts the next one if it is due or `urgent`.
+  /// Records the result of a finished probe, and starts the next one if it is due or `urgent`.
   void update(long nowMillis, boolean urgent) {
     if (running != null && running.isDone()) {
       Result result = running.join();
@@ -62,7 +63,8 @@ final class MtuProbe {
       if (passed) {
         failures = 0;
       } else if (result == Result.LARGE_LOST || failures > 0) {
-        // After a failure the connection is new, and its TLS handshake can need full-size packets.
+        // After a failure, a lost small request counts too: it uses a new connection, whose TLS
+        // handshake can need full-size packets.
         failures++;
       }
       dueMillis = nowMillis + (passed ? INTERVAL_MILLIS : deadlines.progress().toMillis());
@@ -86,7 +88,8 @@ final class MtuProbe {
     return links.forward(peer, LARGE, deadlines.fullSizeProbe(small));
   }
 
-  /// Forgets all results, because the link drops small packets too.
+  /// Discards all results. Called when the peer is silent, because failed probes then say nothing
+  /// about the MTU.
   void reset() {
     running = null;
     dueMillis = 0;

@@ -36,10 +36,10 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   private long roundAtNanos;
   private boolean recorded;
 
-  /// The result of a round.
+  /// The result of probing the other voters.
   ///
-  /// @param status empty if consensus is stopping
-  /// @param intact the other voters that responded and know of no damage of their own
+  /// @param status the Raft status, or empty if the consensus lane is stopping
+  /// @param intact the other voters that responded and have found no corruption in their own state
   public record Probed(Optional<RaftStatus> status, Set<Long> intact) {}
 
   /// The monitor's dependencies.

@@ -123,28 +123,28 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     this.roundAtNanos = clock.nanoTime();
   }
 
-  /// Whether free space is too low to accept writes. Any thread.
+  /// Whether free space is too low to accept writes. Thread-safe.
   public boolean isLow() {
     return low;
   }
 
-  /// The free space at the last check. Any thread.
+  /// The free space at the last check. Thread-safe.
   public long freeBytes() {
     return freeBytes;
   }
 
-  /// The disk's capacity at the last check. Any thread.
+  /// The disk's capacity at the last check. Thread-safe.
   public long diskBytes() {
     return diskBytes;
   }
 
-  /// The current settings. Any thread.
+  /// The current settings. Thread-safe.
   public SpaceSettings settings() {
     return rules.limits().current();
   }
 
   /// Changes the settings. The future completes when they are durable, or fails with an
-  /// `IOException` if they cannot be saved. Any thread.
+  /// `IOException` if they cannot be saved. Thread-safe.
   public CompletableFuture<SpaceSettings> configure(SpaceSettings next) {
     CompletableFuture<SpaceSettings> done = new CompletableFuture<>();
     return mailbox.offer(new Event.Configure(next, done))
@@ -152,13 +152,13 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
         : CompletableFuture.failedFuture(new RequestFailed(WireError.TOO_MANY_REQUESTS));
   }
 
-  /// See [GrowthMeter]; any thread.
+  /// The data's growth rate, as estimated by [GrowthMeter]. Thread-safe.
   public Optional<Long> growthBytesPerHour() {
     return growth.bytesPerHour();
   }
 
-  /// Counts bytes written to the WAL, and requests an early check after a quarter of the margin.
-  /// Any thread.
+  /// Counts bytes written to the WAL, and requests an early check once they exceed a quarter of the
+  /// free space margin. Thread-safe.
   public void recordWritten(long bytes) {
     if (writtenBytes.addAndGet(bytes) > margin.bytes / 4
         && checkRequested.compareAndSet(false, true)
@@ -284,7 +284,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
                 + " active until you disarm it");
         marker.clear();
       } else {
-        // Even if the alarm is not active, because its activation may still be in flight.
+        // Deactivate the alarm even if it is not active, because its activation may still be in
+        // flight.
         proposeAlarm(AlarmAction.DEACTIVATE);
       }
     }

@@ -36,7 +36,8 @@ public final class FeatureLevels {
   /// The level of the data directory's format. It is above the cluster's level only in a new cluster.
   private volatile FeatureLevel formatLevel;
 
-  /// An automatic raise is under way, or has found that the cluster is not new.
+  /// Whether the automatic raise for a new cluster is in progress, or has found that the cluster is
+  /// not new.
   private volatile boolean raisingOrNotNew;
 
   private boolean formatWriteFailed;
@@ -80,7 +81,7 @@ public final class FeatureLevels {
     this.randomIncarnation = randomness.nextLong() | 1; // 0 stands for none
   }
 
-  /// The response to another member's request for the supported level. Any thread.
+  /// Builds the response to another member's request for the supported level. Thread-safe.
   public FeatureSupport support() {
     return FeatureSupport.newBuilder()
         .setLevel(FeatureLevel.HIGHEST.number())
@@ -88,7 +89,7 @@ public final class FeatureLevels {
         .build();
   }
 
-  /// Raises the level if every member supports it, and returns the level in force. Any thread.
+  /// Raises the level if every member supports it, and returns the resulting level. Thread-safe.
   public CompletableFuture<FeatureLevel> raise(FeatureLevel wanted) {
     return member
         .requests()
@@ -99,7 +100,8 @@ public final class FeatureLevels {
                 : CompletableFuture.completedFuture(currentLevel()));
   }
 
-  /// Called regularly by the monitor lane.
+  /// Raises the data format to the cluster's level or, on the leader of a new cluster, the level to
+  /// the data format. The monitor lane calls this periodically.
   void maintain(boolean isLeader) {
     FeatureLevel level = currentLevel();
     if (formatLevel.isBelow(level)) {
@@ -123,8 +125,8 @@ public final class FeatureLevels {
     }
   }
 
-  /// Raises a new cluster to the level of its members' oldest data format. This prevents no
-  /// rollback, because no member's directory comes from an older release.
+  /// Raises a new cluster to the level of its members' oldest data format. No rollback is lost by
+  /// this, because older releases cannot use any of these directories anyway.
   private void raiseNewCluster() {
     raisingOrNotNew = true;
     var _ =
@@ -168,7 +170,7 @@ public final class FeatureLevels {
         });
   }
 
-  /// Asks the other members, learners included.
+  /// Asks all other members, including learners, which level they support.
   private CompletableFuture<List<Response>> queryOtherMembers() {
     List<CompletableFuture<Response>> responses =
         member.state().get().members().members().stream()

@@ -18,9 +18,9 @@ public final class InitialCorruptionCheck {
 
   private InitialCorruptionCheck() {}
 
-  /// Waits for the comparison.
+  /// Waits for the hash comparison. If it fails or times out, only a warning is logged.
   ///
-  /// @throws StoreFault `STATE_DIFFERS`
+  /// @throws StoreFault `STATE_DIFFERS` if this member's hash differs from another member's
   public static void require(
       long memberId, CompletableFuture<HashComparison> compared, Duration timeout)
       throws InterruptedException {

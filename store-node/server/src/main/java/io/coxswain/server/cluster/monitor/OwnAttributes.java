@@ -12,7 +12,8 @@ public record OwnAttributes(String name, List<String> clientUrls, Site site) {
     return site.getRole() == Site.Role.TIE_BREAKER;
   }
 
-  /// Whether the member has a site that this level cannot record. Members of earlier releases would drop it.
+  /// Whether the member has a site that cannot be published at this feature level, because members
+  /// of earlier releases would drop the field.
   boolean isSiteUnsupportedAt(FeatureLevel level) {
     return !site.getName().isEmpty() && level.isBelow(FeatureLevel.TWO);
   }

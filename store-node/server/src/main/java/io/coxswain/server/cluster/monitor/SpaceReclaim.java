@@ -32,7 +32,7 @@ final class SpaceReclaim {
     /// Size in bytes after the files are rewritten.
     long storedBytes();
 
-    /// See `StateStore#allowCompactions`.
+    /// Limits the disk space that file compactions may use. See `StateStore#allowCompactions`.
     void allowCompactions(long bytes) throws IOException;
 
     /// Schedules a flush, which also releases the WAL that it covers.

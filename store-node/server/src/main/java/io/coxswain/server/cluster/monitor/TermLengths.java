@@ -10,7 +10,7 @@ final class TermLengths {
   private long lastNanos = UNKNOWN;
   private long beforeLastNanos = UNKNOWN;
 
-  /// A leader of `newTerm` is known.
+  /// Records that `newTerm` has a leader, which ends the previous term.
   void onLeader(long newTerm, long nowNanos) {
     if (newTerm > term) {
       beforeLastNanos = lastNanos;

@@ -13,8 +13,8 @@ import java.util.Map;
 /// leader's address it could not respond, and would never catch up. etcd learns callers' addresses
 /// too (`rafthttp`, header `X-PeerURLs`). Thread-safe.
 public final class AddressBook {
-  /// Exceeds any cluster's size. It bounds the connections caused by a caller that keeps changing
-  /// its member ID.
+  /// The limit on addresses learned from callers, which exceeds any cluster's size. It bounds the
+  /// connections caused by a caller that keeps changing its member ID.
   private static final int CALLERS_MAX = 32;
 
   private final PeerIdentity self;

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The IP address from which each member's newest control stream came, for as long as that stream is open. Thread-safe.
+/// Tracks the source IP address of each member's newest control stream while that stream is open.
+/// Thread-safe.
 final class CallerAddresses {
   private final Map<Long, Call> calls = new ConcurrentHashMap<>();
 

@@ -48,7 +48,8 @@ final class CallerSocket implements ServerInterceptor {
       }
     }
 
-    /// A sidecar proxy connects from loopback or from the pod's own address. Dialing either would reach this member itself.
+    /// Whether `caller` is another host's address. A sidecar proxy connects from loopback or from
+    /// the pod's own address, and dialing either would reach this member itself.
     private static boolean isOtherHost(InetAddress caller, InetAddress own) {
       return !caller.equals(own) && (!caller.isLoopbackAddress() || own.isLoopbackAddress());
     }
@@ -61,7 +62,7 @@ final class CallerSocket implements ServerInterceptor {
         : NO_TCP;
   }
 
-  /// Valid while a stream is being opened.
+  /// The origin of the current gRPC call. Available only while its stream is being opened.
   static Origin current() {
     return ORIGIN.get();
   }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// in parallel with the dial by name, because the address may belong to a NAT gateway. For the same
 /// reason, its failure proves nothing about the member. Runs on the link's event loop.
 final class DialBack {
-  /// The name is dialed first, so a working name rarely costs a second connection. RFC 8305 suggests this delay.
+  /// How long the dial by host name runs alone, so that a working name rarely costs a second
+  /// connection. RFC 8305 suggests this delay.
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
   private final EventLoop loop;
@@ -26,8 +27,8 @@ final class DialBack {
   private @Nullable Future<?> scheduled;
   private @Nullable LinkConnection connection;
 
-  /// @param caller the address to dial, if there is one
-  /// @param dial opens a connection, whose events the link passes on
+  /// @param caller supplies the address to dial, if there is one
+  /// @param dial opens a connection that reports its events to the link
   DialBack(
       EventLoop loop,
       Supplier<Optional<InetAddress>> caller,
@@ -37,7 +38,7 @@ final class DialBack {
     this.dial = dial;
   }
 
-  /// Dials soon, unless a dial to the same address is under way.
+  /// Schedules a dial. It is skipped if a dial to the same address is in progress by then.
   void start() {
     if (scheduled == null) {
       scheduled = loop.schedule(this::dialNow, HEAD_START.toNanos(), TimeUnit.NANOSECONDS);

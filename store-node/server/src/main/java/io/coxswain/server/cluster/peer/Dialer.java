@@ -42,7 +42,7 @@ final class Dialer {
   private final PeerSettings settings;
   private final Optional<TlsContexts> tls;
 
-  /// @param tls for https URLs
+  /// @param tls the TLS contexts for dialing https URLs
   Dialer(PeerSettings settings, Optional<TlsContexts> tls) {
 
     this.settings = settings;
@@ -118,7 +118,8 @@ final class Dialer {
     return handler;
   }
 
-  /// The certificate behind a unix socket has to name the host of its URL, or `localhost` if that has only a path.
+  /// Creates a channel builder for a TCP or unix socket URL. For a unix socket, the server's
+  /// certificate must name the URL's host, or `localhost` if the URL has only a path.
   private static NettyChannelBuilder builder(URI address, Consumer<Channel> sockets) {
     Optional<String> file = Endpoint.socketFile(address);
     if (file.isEmpty()) {

@@ -50,7 +50,7 @@ final class FrameDetector extends ByteToMessageDecoder {
     EventLoop loop = member.group(purpose).next();
     readBarrier.include(loop);
     grpc.detach();
-    context.pipeline().removeLast(); // gRPC's write buffer
+    context.pipeline().removeLast(); // Removes gRPC's write buffer.
     context
         .pipeline()
         .addLast(

@@ -27,7 +27,8 @@ final class FrameUpgrade {
         new Backoff(interval.multipliedBy(2), interval.multipliedBy(PAUSE_INTERVALS_MAX));
   }
 
-  /// Called once in every probe interval while the link is up.
+  /// Starts an upgrade attempt if one is due, or times out the current one. Called once per probe
+  /// interval while the link is up.
   void tick(LinkConnection current, long nowNanos) {
     if (attempt != null) {
       if (attempt.silentNanos(nowNanos, true)
@@ -50,7 +51,7 @@ final class FrameUpgrade {
     return connection == attempt;
   }
 
-  /// The link has taken over the connection.
+  /// Ends the attempt after the link has switched to the new connection.
   void succeeded() {
     attempt = null;
     failures = 0;

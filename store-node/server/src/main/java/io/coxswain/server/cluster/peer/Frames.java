@@ -42,7 +42,7 @@ final class Frames extends ByteToMessageDecoder {
     write(channel, EnvelopeCodec.encode(envelope));
   }
 
-  /// A failed write reaches the pipeline as an exception.
+  /// Writes one frame. A failure is reported to the pipeline's `exceptionCaught`.
   private static void write(Channel channel, byte[] body) {
     ByteBuf frame = channel.alloc().ioBuffer(HEADER_BYTES + body.length);
     var _ =

@@ -59,7 +59,7 @@ final class GrpcStream implements OutgoingStream {
     }
   }
 
-  /// gRPC flushes by itself, after the event loop's current task.
+  /// Does nothing, because gRPC flushes automatically after the event loop's current task.
   @Override
   public void flush() {}
 

@@ -14,7 +14,7 @@ public interface HealthLinks {
   /// be lost.
   void broadcast(HealthReport report);
 
-  /// Returns each other member's signs of life since the previous call, by member ID.
+  /// Returns the traffic seen from each peer since the previous call, by member ID.
   Map<Long, Reception.Signs> takeSigns();
 
   /// Sends a request to one member. Fails if there is no response in time.

@@ -108,8 +108,8 @@ final class IncomingStream implements StreamObserver<Envelope> {
     }
   }
 
-  /// Records the peer's signs of life. It subscribes each time, because this member's own link to
-  /// the peer can be created after the stream.
+  /// Records the peer's activity for health checks. It subscribes to socket reads on every call,
+  /// because this member's own link to the peer may be created after this stream.
   private void recordLiveness(Reception reception, Envelope envelope) {
     service.reads().subscribe(origin, () -> reception.recordArrival(purpose));
     reception.recordArrival(purpose);

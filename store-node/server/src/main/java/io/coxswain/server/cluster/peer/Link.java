@@ -70,7 +70,7 @@ final class Link {
     /// The peer process that this link was connected to has exited.
     void onGone();
 
-    /// The other side says that this member was removed from the cluster.
+    /// Called when the peer reports that this member was removed from the cluster.
     void onRemoved();
   }
 

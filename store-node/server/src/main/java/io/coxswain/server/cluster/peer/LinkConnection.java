@@ -172,7 +172,8 @@ final class LinkConnection implements OutgoingStream.Listener {
     meter.recordTcpInfo(nowNanos, lastTcpInfo, direct);
   }
 
-  /// Reports the kernel's round trip at once, before further acknowledgements smooth away the delay of a late echo.
+  /// Reports the kernel's RTT immediately after a late echo, before further TCP acknowledgements
+  /// average the delay out.
   void reportTcpInfoAfterLateEcho(LinkMeter meter, long nowNanos) {
     TcpInfo.of(stream.socket()).ifPresent(info -> meter.recordTcpInfo(nowNanos, info, direct));
   }
@@ -202,7 +203,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     lastHeardNanos = nowNanos;
   }
 
-  /// This end's IP address, if a proxy hides it from the other side.
+  /// This socket's local IP address if a proxy hides it from the peer, and otherwise empty.
   Optional<InetAddress> hiddenAddress() {
     Channel socket = stream.socket();
     return !direct && socket != null && socket.localAddress() instanceof InetSocketAddress own
@@ -232,7 +233,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     stream.finish();
   }
 
-  /// Ends the connection at once; what was not written yet is lost.
+  /// Closes the connection immediately and discards unsent data.
   void close() {
     stream.close();
   }

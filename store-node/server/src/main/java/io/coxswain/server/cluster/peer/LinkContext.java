@@ -5,7 +5,7 @@ import io.coxswain.server.base.world.Network.Purpose;
 import io.coxswain.server.base.world.Randomness;
 import io.netty.channel.EventLoopGroup;
 
-/// Parts that all links of a member share.
+/// The dependencies that all of a member's links share.
 record LinkContext(
     PeerIdentity self,
     PeerHandler handler,

@@ -28,7 +28,7 @@ public record LinkFigures(
     return connectedSinceNanos.isPresent();
   }
 
-  /// Retransmissions for each message sent, 0 to 1.
+  /// The packet loss rate: TCP retransmissions per message sent, from 0 to 1.
   public double loss() {
     return telemetry.getLoss();
   }

@@ -10,7 +10,8 @@ import io.coxswain.server.base.platform.TcpInfo;
 final class LossCounter {
   private long counted;
 
-  /// All retransmissions until `suspectedSinceNanos`. Later ones are left out, because their duplicates may not have been reported yet.
+  /// The retransmission count at `suspectedSinceNanos`. Later retransmissions are excluded, because
+  /// the receiver may not have reported their duplicates yet.
   private long suspected;
 
   private long suspectedSinceNanos;
@@ -21,12 +22,12 @@ final class LossCounter {
     echoedNanos = nowNanos;
   }
 
-  /// Records the echo of the probe that was sent at that time.
+  /// Records the echo of the probe that was sent at `sentNanos`.
   void recordEcho(long sentNanos) {
     echoedNanos = sentNanos;
   }
 
-  /// Leaves out all retransmissions so far.
+  /// Excludes all retransmissions so far from the loss count.
   void skip(TcpInfo kernel) {
     suspected = kernel.retransmitted();
     counted = suspected - kernel.duplicates();

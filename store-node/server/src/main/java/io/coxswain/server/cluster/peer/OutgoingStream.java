@@ -8,12 +8,15 @@ import org.jspecify.annotations.Nullable;
 /// Carries the envelopes of one [LinkConnection], over gRPC or as plain frames. Used on the link's event loop.
 interface OutgoingStream {
 
-  /// Receives what happens on a stream, on any thread.
+  /// Receives a stream's events. It may be called on any thread.
   interface Listener {
-    /// The stream accepts envelopes again.
+    /// Called when the stream becomes writable.
     void onReady();
 
-    /// @param envelope as [EnvelopeCodec#decode] returns it
+    /// Called for each received envelope.
+    ///
+    /// @param envelope the result of [EnvelopeCodec#decode], which may be the marker for a wrong
+    ///     checksum
     void onEnvelope(Envelope envelope);
 
     void onEnd(Status status);
@@ -22,7 +25,7 @@ interface OutgoingStream {
   /// Connects, and sends the first envelope.
   void open(Envelope first, Listener listener);
 
-  /// The TCP socket, once there is one.
+  /// The TCP socket, or null until it is created.
   @Nullable Channel socket();
 
   /// Whether the send buffer has room.
@@ -32,7 +35,7 @@ interface OutgoingStream {
 
   void flush();
 
-  /// Ends the stream when the other side has received what was written.
+  /// Closes the stream after the peer has received everything that was written.
   void finish();
 
   /// Ends the stream at once.

@@ -54,7 +54,7 @@ public interface PeerHandler {
   /// Whether this ID belongs to a removed member, whose connections are rejected.
   boolean isRemoved(long memberId);
 
-  /// Whether the member is unknown here although only this member can have added it. If so, this
-  /// member has lost its data and exits.
+  /// Whether a call from `memberId` proves that this member has lost its data: only this member can
+  /// have added the caller, yet it has no record of it. If so, this member exits.
   boolean revealsDataLoss(long memberId);
 }

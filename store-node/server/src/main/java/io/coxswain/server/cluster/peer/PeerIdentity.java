@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 public record PeerIdentity(
     long clusterId, long memberId, long bootId, Supplier<FeatureLevel> level) {
 
-  /// A process that has not opened its state yet.
+  /// Creates the identity of a process that has not opened its state yet, and so reports the lowest
+  /// feature level.
   public PeerIdentity(long clusterId, long memberId, long bootId) {
     this(clusterId, memberId, bootId, () -> FeatureLevel.LOWEST);
   }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// to give each its own in a five-member cluster. An unused loop starts no thread. A connection
 /// with plain frames then moves to the loop for its purpose.
 final class PeerLoops implements AutoCloseable {
-  /// Four peers, each with connections for control, appends, unary calls and a snapshot.
+  /// The number of loops for accepted connections. It covers four peers, each with connections for
+  /// control, appends, unary calls and a snapshot.
   private static final int ACCEPTED_LOOPS = 16;
 
   private static final long CLOSE_MILLIS_MAX = 1000;

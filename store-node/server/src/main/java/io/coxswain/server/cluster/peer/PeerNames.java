@@ -35,7 +35,7 @@ final class PeerNames extends NameResolverProvider {
     NameResolverRegistry.getDefaultRegistry().register(new PeerNames());
   }
 
-  /// The target of a channel to this address.
+  /// Returns the gRPC target string for this endpoint.
   static String target(Endpoint endpoint) {
     String host = endpoint.host().contains(":") ? "[" + endpoint.host() + "]" : endpoint.host();
     try {

@@ -155,7 +155,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return self.levelConflict(route);
   }
 
-  /// Returns empty if this member has no link to the peer.
+  /// The meter of this member's link to the peer, or empty if there is no link.
   Optional<LinkMeter> meter(long peer) {
     return meters.apply(peer);
   }

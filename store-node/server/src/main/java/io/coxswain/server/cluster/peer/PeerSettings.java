@@ -26,7 +26,9 @@ public record PeerSettings(
     Duration redialMax,
     Duration warmUp,
     long snapshotBytesPerSecond) {
-  /// Other members may have a higher request limit, or had one: a member must be able to receive every entry that they have committed.
+  /// Peer messages of this size are accepted even if the local request limit is lower. Another
+  /// member may have committed entries under a higher limit, and this member must be able to
+  /// receive them.
   private static final int OTHERS_REQUEST_BYTES_MAX = 10 << 20;
 
   /// Returns the settings for requests of up to `requestBytesMax`. A link's queue holds all that

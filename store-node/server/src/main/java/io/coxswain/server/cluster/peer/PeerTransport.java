@@ -49,11 +49,12 @@ import java.util.concurrent.TimeUnit;
 /// member's messages. The peer opens its own links for the other direction.
 public final class PeerTransport implements MemberNetwork {
 
-  /// Only one transfer at a time has a chunk in flight. The other events start and end transfers.
+  /// The mailbox bounds of the snapshot lanes. They are small because only one transfer at a time
+  /// has a chunk in flight, and the other events only start and end transfers.
   private static final Lanes.Bounds SNAPSHOT_BOUNDS = new Lanes.Bounds(256, 1024, 16);
 
-  /// The operator sends keepalive pings as often as on the client port. gRPC's default minimum of
-  /// five minutes would disconnect it.
+  /// The shortest keepalive interval allowed. The operator pings this port as often as the client
+  /// port, so gRPC's default minimum of five minutes would disconnect it.
   private static final long PING_SECONDS_MIN = 5;
 
   private final World world;
@@ -362,8 +363,9 @@ public final class PeerTransport implements MemberNetwork {
     peers.values().forEach(peer -> peer.meter.setSettling(settling));
   }
 
-  /// As [#close()], for a process that keeps running. gRPC holds a channel or server in a static table until it has terminated, which it cannot
-  /// do once its event loop has stopped.
+  /// Like [#close()], but waits for gRPC to terminate first. Use it if the process keeps running,
+  /// to avoid a leak: gRPC keeps each channel and server in a static table until it terminates,
+  /// which it cannot do after its event loop has stopped.
   public void terminate() throws InterruptedException {
     try {
       Duration timeout = settings.deadlines().connect();
@@ -379,7 +381,7 @@ public final class PeerTransport implements MemberNetwork {
     }
   }
 
-  /// Closes all connections and listeners. The owner of the lanes must close those.
+  /// Closes all connections and listeners. The snapshot lanes must be closed by their owner.
   @Override
   public void close() {
     servers.forEach(Server::shutdownNow);

@@ -18,7 +18,7 @@ public final class ProgressMemory {
     }
   }
 
-  /// Index 0 if the member has reported nothing.
+  /// The member's highest reported progress, with index 0 if it has reported none.
   public AppliedProgress of(long member) {
     return highest.getOrDefault(member, AppliedProgress.getDefaultInstance());
   }

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Logs a line about a peer at most once per interval, because dials are repeated all the time. Thread-safe.
+/// Logs each distinct message about a peer at most once per interval, because failed dials repeat
+/// continually. Thread-safe.
 final class RateLimitedLog {
   private static final Logger LOG = LoggerFactory.getLogger(PeerTransport.class);
   private static final Duration INTERVAL = Duration.ofSeconds(30);

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ReadBarrier extends ServerTransportFilter {
   private final Set<EventExecutor> loops = ConcurrentHashMap.newKeySet();
 
-  /// Runs on the loop of a connection that was just accepted.
+  /// Registers the event loop of a newly accepted connection. gRPC calls this on that loop.
   @Override
   public Attributes transportReady(Attributes attributes) {
     EventExecutor here = ThreadExecutorMap.currentExecutor();

@@ -7,7 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the signs of life of one other member. Any thread adds to it, and one reader takes from it.
+/// Records the traffic received from one peer, for health checks. Any thread may record, but only
+/// one reader may drain it.
 public final class Reception {
 
   private final AtomicBoolean control = new AtomicBoolean();
@@ -16,12 +17,12 @@ public final class Reception {
   private volatile long appliedIndex;
   private volatile boolean refusing;
 
-  /// The signs of life since the previous [#take()].
+  /// The peer's activity since the previous call of [#take()].
   ///
   /// @param control whether any byte has arrived on the connection for heartbeats
   /// @param append whether any byte has arrived on the connection for entries
-  /// @param appliedIndex the last one that the member has reported, however long ago
-  /// @param refusing whether its port refused the last connection attempt
+  /// @param appliedIndex the last applied index that the peer has reported, however long ago
+  /// @param refusing whether the peer's port refused the last connection attempt
   public record Signs(
       boolean control,
       boolean append,
@@ -29,7 +30,7 @@ public final class Reception {
       long appliedIndex,
       boolean refusing) {}
 
-  /// Bytes have arrived. They may be only a part of a message.
+  /// Records that bytes have arrived on a connection, even if they are only part of a message.
   public void recordArrival(Purpose purpose) {
     (purpose == Purpose.CONTROL ? control : append).setRelease(true);
   }

@@ -36,7 +36,8 @@ final class SendQueue {
     return true;
   }
 
-  /// Takes the next message. Of several acknowledgements in a row only the last is sent, because it covers the others.
+  /// Removes the next message. Of consecutive append acknowledgements, it returns only the last,
+  /// which implies the others.
   @Nullable Message poll() {
     Message message = take();
     while (message instanceof Message.AppendReply reply && isCovered(reply, queue.peek())) {

@@ -79,7 +79,8 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     }
   }
 
-  /// Lists one page of the retained files for a sender that is about to begin. Any thread.
+  /// Lists one page of the files kept from an interrupted transfer, so that the sender can resume.
+  /// Thread-safe.
   CompletableFuture<RetainedFilesReply> retainedAfter(String name) {
     CompletableFuture<RetainedFilesReply> reply = new CompletableFuture<>();
     if (!mailbox.offer(new Event.ListRetained(name, reply))) {
@@ -88,7 +89,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     return reply;
   }
 
-  /// Starts receiving a transfer. Any thread.
+  /// Starts receiving a transfer. Thread-safe.
   StreamObserver<SnapshotChunk> receive(
       Function<Route, Optional<Status>> check, ServerCallStreamObserver<SnapshotReply> reply) {
     Session session = new Session(check, reply);

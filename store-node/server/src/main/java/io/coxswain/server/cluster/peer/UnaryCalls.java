@@ -50,7 +50,8 @@ final class UnaryCalls implements AutoCloseable {
     }
   }
 
-  /// @param pinned see [Link#pinnedTo()]
+  /// @param pinned returns the IP address to use for a member instead of DNS, if any; see
+  ///     [Link#pinnedTo()]
   UnaryCalls(
       PeerIdentity self,
       Dialer dialer,

@@ -32,7 +32,8 @@ public final class AppliedLog {
     this.reads = reads;
   }
 
-  /// See `coxswain.backup.v1.Log`. The caller bounds how many run at once.
+  /// Reads a batch of applied entries starting at `from`, for `coxswain.backup.v1.Log`. The caller
+  /// must limit the number of concurrent reads.
   public CompletableFuture<ReadLogResponse.Builder> read(long from) {
     return reads
         .linearizable()

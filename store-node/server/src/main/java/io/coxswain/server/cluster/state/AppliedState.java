@@ -189,7 +189,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return result;
   }
 
-  /// See [MvccStore#scanStore]; any thread.
+  /// Opens a scan of the current store; see [MvccStore#scanStore]. Thread-safe.
   public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
     return withState(current -> current.kv.scanStore(reader));
   }
@@ -202,7 +202,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.state.role();
   }
 
-  /// Reads the role and the revision from one consistent view. Any thread.
+  /// Reads the role and the revision from one consistent view. Thread-safe.
   public StandbyStatus standbyStatus() throws IOException {
     return withState(current -> {
       try (StateStore.View view = current.store.view()) {
@@ -217,7 +217,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// An applied index, and the revision and feature level after it.
   public record Position(long index, long revision, ClusterLevel features) {}
 
-  /// Reads the position from one consistent view. Any thread.
+  /// Reads the position from one consistent view. Thread-safe.
   public Position position() throws IOException {
     return withState(current -> {
       try (StateStore.View view = current.store.view()) {
@@ -310,22 +310,23 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return withState(current -> current.store.unflushedBytes());
   }
 
-  /// See [StateStore#allowCompactions(long)]; any thread.
+  /// Limits the disk space for file compactions; see [StateStore#allowCompactions(long)].
+  /// Thread-safe.
   public void allowCompactions(long bytes) throws IOException {
     withStore(store -> store.allowCompactions(bytes));
   }
 
-  /// See [StateStore#compact()]. Blocks; any thread.
+  /// Rewrites the store's files; see [StateStore#compact()]. It blocks, and is thread-safe.
   void compactFiles() throws IOException {
     withStore(StateStore::compact);
   }
 
-  /// Makes everything applied before the call durable. Blocks; any thread.
+  /// Makes everything applied before the call durable. It blocks, and is thread-safe.
   public void flush() throws IOException {
     withStore(StateStore::flush);
   }
 
-  /// Copies the whole state to a new directory. Blocks; any thread.
+  /// Copies the whole state to a new directory. It blocks, and is thread-safe.
   public void checkpoint(String directory) throws IOException {
     withStore(store -> store.checkpoint(directory));
   }

@@ -24,10 +24,10 @@ public final class Applier implements Lane<ApplierEvent> {
 
   private static final long GROUP_BYTES_MAX = 4L << 20;
 
-  /// Housekeeping starts when no entry has been applied for this long.
+  /// Background compaction starts when no entry has been applied for this long.
   private static final long HOUSEKEEPING_IDLE_NANOS = 10_000_000;
 
-  /// The pause between housekeeping steps, which is about as long as a step.
+  /// The pause between background compaction steps, which is about as long as a step.
   private static final long HOUSEKEEPING_PAUSE_NANOS = 1_000_000;
 
   private final StateMachine state;

@@ -21,7 +21,8 @@ public sealed interface ApplierEvent {
   /// The snapshot's marker is durable in the WAL.
   record InstallLogged(SnapshotMeta meta) implements ApplierEvent {}
 
-  /// Consensus does not need a received snapshot. This lane deletes its files, because an installation may be deleting them too.
+  /// Discards a received snapshot that the Raft core has declined. This runs on the apply lane so
+  /// that it cannot race with an installation that deletes the same files.
   record Declined(Runnable discard) implements ApplierEvent {}
 
   /// Copies the state to a new directory. The future completes with the copy's applied metadata.

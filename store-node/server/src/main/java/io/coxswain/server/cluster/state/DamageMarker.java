@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records that the state store was found damaged. A start reads only a part of the store, so it
-/// would otherwise forget the damage.
+/// Records on disk that the state store is corrupt. Startup reads only part of the store, so a
+/// restarted member would otherwise not notice the corruption.
 public final class DamageMarker {
   private static final Logger LOG = LoggerFactory.getLogger(DamageMarker.class);
 
@@ -23,7 +23,7 @@ public final class DamageMarker {
     this.file = new AtomicFile(disk, DataLayout.MEMBER, "damaged");
   }
 
-  /// Reads all of a state directory.
+  /// Checks a state directory for corruption by reading all of its files.
   public interface Check {
     boolean isDamaged(String directory) throws IOException;
   }

@@ -17,7 +17,8 @@ public final class IncomingSnapshots {
   private final StateDirectory stateDirectory;
   private final SnapshotCheck check;
 
-  /// For each index, the offers that consensus has not declined. Offers of the same index share one directory.
+  /// Counts, by snapshot index, the offers that consensus has not declined. It is a reference
+  /// count, because offers of the same index share one directory.
   private final Multiset<Long> offers = HashMultiset.create();
 
   public IncomingSnapshots(StateDirectory stateDirectory, SnapshotCheck check) {

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Names the large entry that is being applied in the file `member/applying`, because a process
-/// that runs out of memory cannot report anything (decision 084).
+/// Records in the file `member/applying` which large entry is being applied, because a process that
+/// runs out of memory cannot report anything (decision 084).
 ///
-/// The next start applies that entry alone, before it serves clients or peers. If the process ends
-/// there too, later starts log `APPLY_FAILED` just before they try again.
+/// The next start applies that entry alone, before it serves clients or peers. If the process
+/// crashes again, later starts log `APPLY_FAILED` just before they retry.
 ///
 /// The file only improves the diagnosis, so an I/O error on it never stops the member.
 public final class LargeEntryMarker implements LargeEntries {

@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Tracks the Raft log entries that members need after the snapshots that they are receiving. Without them, a transfer that outlasts
-/// `--snapshot-count` writes would be followed by another, for as long as the writes continue. Thread-safe.
+/// Keeps the Raft log entries that a follower needs after the snapshot that it is receiving.
+/// Otherwise, a transfer that outlasts `--snapshot-count` writes would require another snapshot,
+/// for as long as the writes continue. Thread-safe.
 ///
-/// A hold ends when the transfer fails, when the member has been sent all committed entries, or when nothing is sent to it any more.
+/// A hold ends when the transfer fails, when the follower has been sent all committed entries, or
+/// when no append is sent to it within a timeout.
 public final class LogHolds {
   private final Clock clock;
   private final Deadlines deadlines;
@@ -49,7 +51,7 @@ public final class LogHolds {
     }
   }
 
-  /// The index after which the log is needed, or `Long.MAX_VALUE`.
+  /// The index after which log entries must be kept, or `Long.MAX_VALUE` if there is no hold.
   public long neededAfter() {
     long now = clock.nanoTime();
     long timeoutNanos = deadlines.snapshotIdleTimeout().toNanos();

@@ -57,7 +57,8 @@ public final class SnapshotInstaller {
     }
   }
 
-  /// Starts step 1. The installation continues at [ApplierEvent.InstallLogged].
+  /// Asks the WAL writer to record the snapshot (step 1). The installation continues at
+  /// [ApplierEvent.InstallLogged].
   public void begin(SnapshotMeta meta) {
     LogSnapshot snapshot =
         new LogSnapshot(meta.index(), meta.term(), meta.conf().voters(), meta.conf().learners());
@@ -65,13 +66,13 @@ public final class SnapshotInstaller {
         log.offer(new LogCommand.Install(snapshot, () -> onLogged(meta))), "the WAL writer");
   }
 
-  /// Runs on the WAL writer's lane.
+  /// Tells the applier that the WAL has recorded the snapshot. Runs on the WAL writer's lane.
   private void onLogged(SnapshotMeta meta) {
     LaneStuck.requireAccepted(
         applier.offerUrgent(new ApplierEvent.InstallLogged(meta)), "the applier");
   }
 
-  /// Runs steps 2 and 3.
+  /// Switches to the snapshot's directory, opens it and notifies consensus (steps 2 and 3).
   public void finish(SnapshotMeta meta) {
     try {
       stateDirectory.switchTo(meta.index());

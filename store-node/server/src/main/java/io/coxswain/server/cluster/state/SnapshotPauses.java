@@ -9,11 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Applies exponential backoff to a member's snapshots after a failure. Consensus retries on every
 /// heartbeat, and each attempt costs a checkpoint and up to gigabytes of traffic. Thread-safe.
 final class SnapshotPauses {
-  /// Short, because most failures are transient: a restart or a broken connection.
+  /// The initial backoff. It is short because most failures are transient: a restart or a broken
+  /// connection.
   static final Duration MIN = Duration.ofMillis(200);
 
-  /// Limits the wait after an administrator fixes a lasting cause, such as a disk that is too
-  /// small.
+  /// The maximum backoff. It limits the wait after an administrator fixes a persistent cause, such
+  /// as a disk that is too small.
   static final Duration MAX = Duration.ofSeconds(30);
 
   private static final Backoff BACKOFF = new Backoff(MIN, MAX);

@@ -17,7 +17,8 @@ public final class StateDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
   private static final String FIRST = "0000000000000000";
 
-  /// No snapshot has this index, and every start deletes a directory of that name.
+  /// A temporary directory for a snapshot that is being copied or deleted. No snapshot has this
+  /// index, so every start deletes it.
   private static final String WITHDRAWN = DataLayout.STATE + "/ffffffffffffffff";
 
   private static final int COPY_BYTES = 256 << 10;
@@ -45,7 +46,7 @@ public final class StateDirectory {
   public String recoverCurrent(long loggedIndex) throws IOException {
     disk.createDirectories(DataLayout.STATE);
     disk.syncDirectory(
-        DataLayout.MEMBER); // Or a crash could lose the state after the WAL is truncated.
+        DataLayout.MEMBER); // Without this, a crash after WAL truncation could lose the state.
     if (loggedIndex > 0 && disk.exists(directoryOf(loggedIndex))) {
       finishInstall(loggedIndex);
     }
@@ -97,7 +98,9 @@ public final class StateDirectory {
     }
   }
 
-  /// A rename cannot cross a mount point, so a state on its own disk gets a durable copy.
+  /// Returns a path from which the snapshot can be renamed into the state directory. A rename
+  /// cannot cross a mount point, so if one may lie in between, the files are copied and synced
+  /// first.
   private String moveNextToState(String directory) throws IOException {
     if (disk.attachmentAt(DataLayout.STATE).isEmpty()
         && disk.attachmentAt(DataLayout.INCOMING).isEmpty()) {

@@ -43,7 +43,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     /// Rewrites the state's files to reclaim the space of deleted data.
     record CompactFiles() implements Task {}
 
-    /// Hash the history.
+    /// Hashes the MVCC history up to a revision.
     record Hash(long revision, CompletableFuture<HashAnswer> result) implements Task {}
   }
 

@@ -18,7 +18,8 @@ public final class ContactMeter {
   /// The expected gap when no response is late.
   private volatile long expectedGapNanos = TimingFloor.ELECTION_NANOS_MAX;
 
-  /// The largest gap since it last shrank; 0 while this member does not lead.
+  /// The latest gap, which is recorded as a peak when a smaller one follows. It is 0 while this
+  /// member is not the leader.
   private volatile long currentGapNanos;
 
   ContactMeter(Clock clock, StallLog stalls) {
@@ -59,7 +60,8 @@ public final class ContactMeter {
     return peaks.figures();
   }
 
-  /// Sets whether a voter is starting or catching up. The gaps of that time are left out of [#delays].
+  /// Sets whether any voter is starting or catching up. Gaps during that time are excluded from
+  /// [#delays].
   public void setSettling(boolean anyVoter) {
     settling = anyVoter;
   }

@@ -22,7 +22,8 @@ public final class Deadlines {
   /// The longest supported round trip, as in etcd's tuning guide. Deadlines for a new connection assume it, because nothing is measured yet.
   public static final Duration ROUND_TRIP_MAX = Duration.ofSeconds(5);
 
-  /// TCP takes one round trip, TLS up to two, and HTTP/2 and the first request one each.
+  /// The round trips until a new connection's first response: one for TCP, up to two for TLS, and
+  /// one each for HTTP/2 and the request.
   private static final int FIRST_RESPONSE_ROUND_TRIPS = 5;
 
   /// The timeout from dialling a member to its first response.
@@ -35,10 +36,10 @@ public final class Deadlines {
   /// A member keeps the files of an interrupted snapshot transfer for this long, which covers a restart of either side.
   public static final Duration SNAPSHOT_RETENTION = Duration.ofMinutes(10);
 
-  /// The slowest disk that a deadline allows for.
+  /// The lowest disk read rate that the timeouts assume.
   private static final long READ_BYTES_PER_SECOND_MIN = 10L << 20;
 
-  /// etcd's allowance for queues and disks.
+  /// The fixed part of a timeout, which covers queues and disks. etcd uses the same value.
   private static final Duration HOST = Duration.ofSeconds(5);
 
   private static final Duration CONNECT_MIN = ROUND_TRIP_MAX.plusSeconds(1);
@@ -48,7 +49,8 @@ public final class Deadlines {
   private static final Duration PROGRESS_MARGIN = Duration.ofMillis(500);
   private static final Duration LINGER_MIN = Duration.ofSeconds(1);
 
-  /// With [#DRAIN_MIN], a stop on a LAN takes less than the 1.5 s that tools which start etcd allow.
+  /// The minimum timeout of the leader transfer at shutdown. Together with [#DRAIN_MIN], it keeps a
+  /// shutdown on a LAN within the 1.5 s that tools which launch etcd allow.
   private static final Duration LEADER_TRANSFER_MIN = Duration.ofMillis(600);
 
   private static final Duration DRAIN_MIN = Duration.ofMillis(300);
@@ -106,7 +108,8 @@ public final class Deadlines {
     return max(REVOCATION_RETRY_MIN, election).plus(expectedRequestLatency());
   }
 
-  /// A link that delivers nothing for this long is broken, and a member that makes no progress for this long while the others do is sick.
+  /// The health timeout. A link that delivers nothing for this long counts as broken. A member
+  /// counts as sick if it makes no progress for this long while the others do.
   public Duration progress() {
     return max(max(election, expectedRequestLatency()), PROGRESS_MARGIN).plus(PROGRESS_MARGIN);
   }
@@ -123,8 +126,8 @@ public final class Deadlines {
     return max(CONNECT_MIN, redialTimeout());
   }
 
-  /// A connection is dialled again when a response is this much later than its last round trip. Half an election timeout leaves the other half
-  /// for the new connection.
+  /// A connection is redialed when a response takes this much longer than the last round trip.
+  /// Waiting half an election timeout leaves the other half for the new connection.
   public Duration redialTimeout() {
     return max(HOST, election.dividedBy(2));
   }
@@ -139,7 +142,8 @@ public final class Deadlines {
     return max(SNAPSHOT_IDLE_MIN, election);
   }
 
-  /// After the last chunk, the receiver reads the whole snapshot to verify it before it responds.
+  /// The timeout of the response to a snapshot's last chunk. It grows with the size, because the
+  /// receiver first reads and verifies the whole snapshot.
   public Duration snapshotCheck(long bytes) {
     return snapshotIdleTimeout().plusSeconds(bytes / READ_BYTES_PER_SECOND_MIN);
   }

@@ -15,8 +15,8 @@ public final class Distance {
   private static final int SECONDS_MIN = 3;
   private static final long WINDOW_NANOS = WINDOW_SECONDS * 1_000_000_000L;
 
-  /// Smaller increases are ignored, because slow processes can cause them. A real one affects no
-  /// timeout, and shows once the kernel's minimum catches up.
+  /// The smallest RTT increase that counts, because slow processes can cause smaller ones. A real
+  /// increase below this affects no timeout, and shows once the kernel's minimum catches up.
   private static final long RISE_NANOS_MIN = 10_000_000;
 
   /// Linux delays an acknowledgement by about 40 ms at most, so a slow process adds no more than this to the kernel's round trips.
@@ -51,7 +51,7 @@ public final class Distance {
     }
   }
 
-  /// Whether the kernel's figures cover the whole path.
+  /// Whether the connection has no known proxy, so that the kernel's RTT covers the whole path.
   public boolean isDirect() {
     return kernelMinimum.isPresent();
   }

@@ -90,7 +90,7 @@ public final class HostMeter {
         number(machine, STEAL_COLUMN));
   }
 
-  /// In how many periods the CPU limit has throttled this control group.
+  /// The number of scheduler periods in which the CPU limit has throttled this cgroup.
   public long throttledPeriods() {
     return (long) numberAfter(readTokens(group + "/cpu.stat"), "nr_throttled");
   }

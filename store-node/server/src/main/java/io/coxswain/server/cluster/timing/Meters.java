@@ -15,7 +15,8 @@ public record Meters(
     CampaignLog campaigns,
     StallLog stalls,
     AtomicBoolean warmingUp) {
-  /// Sets whether the member is starting or catching up. The pauses and fsync stalls of that time are forgotten when it ends.
+  /// Sets whether the member is starting or catching up. Pauses and fsync stalls from that period
+  /// are discarded when it ends.
   public void setSettling(boolean settling) {
     pauses.setSettling(settling);
     disk.setSettling(settling);

@@ -3,7 +3,8 @@ package io.coxswain.server.cluster.timing;
 import java.time.Duration;
 import java.util.ArrayDeque;
 
-/// The last pauses of this process. A throttled process runs for a moment in each period, so one stall can span many of them. Thread-safe.
+/// Keeps the most recent pauses of this process. One stall can consist of many pauses, because a
+/// CPU-throttled process runs briefly in each scheduler period. Thread-safe.
 final class RecentPauses {
 
   /// Shorter delays are normal on a busy host and are not recorded.

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 /// statistics. This distinguishes a busy host from a frozen process. That thread writes it, and any
 /// thread may read it.
 public final class RunQueueMeter {
-  /// The time on a CPU, the time on a run queue, and the number of time slices of the calling thread.
+  /// The file that gives the calling thread's CPU time, run queue time and number of time slices.
   private static final String SCHEDSTAT = "/proc/thread-self/schedstat";
 
   /// The interval between reads. It bounds how much earlier CPU wait can be attributed to a pause.
@@ -103,8 +103,9 @@ public final class RunQueueMeter {
     return share;
   }
 
-  /// The share of the last 30 s that was spent in pauses without waiting for a CPU, except while the member was settling. Each pause counts
-  /// for at most a second.
+  /// The fraction of the last 30 s in which the process was paused for a reason other than waiting
+  /// for a CPU. Each pause counts for at most a second. Pauses while the member is starting or
+  /// catching up are excluded.
   public double stoppedShare() {
     return stoppedShare;
   }

@@ -27,8 +27,8 @@ public final class SlidingHistogram {
 
   private long currentSinceNanos;
 
-  /// @param slotNanos length of one slot
-  /// @param slots how many; the window is between `slots - 1` and `slots` slots long
+  /// @param slotNanos the duration of one slot
+  /// @param slots the number of slots; the window covers between `slots - 1` and `slots` of them
   public SlidingHistogram(Clock clock, long slotNanos, int slots) {
     if (slotNanos < 1 || slots < 2) {
       throw new IllegalArgumentException(

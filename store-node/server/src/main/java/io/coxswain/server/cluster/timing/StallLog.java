@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// its own elections took. The consensus lane writes it, and any thread may read it.
 public final class StallLog {
 
-  /// Shorter stalls do not come near the shortest election timeout.
+  /// The shortest stall that is recorded. Shorter ones are far below any election timeout.
   private static final long STALL_NANOS_MIN = Duration.ofMillis(150).toNanos();
 
-  /// The leader collects the stalls every two seconds, so this survives several lost rounds.
+  /// How long a stall is reported. The leader collects stalls every two seconds, so several
+  /// collections may fail without losing one.
   private static final long KEEP_NANOS = Duration.ofSeconds(30).toNanos();
 
   /// One stall delays many heartbeats, so overlapping stalls that end within this time are merged.
@@ -29,7 +30,7 @@ public final class StallLog {
 
   private final LongBinaryOperator pausedNanos;
 
-  /// The newest first.
+  /// The recorded stalls, newest first.
   private final ArrayDeque<Stall> stalls = new ArrayDeque<>();
 
   /// When the next response of a quorum is due; meaningful while `inContact`.

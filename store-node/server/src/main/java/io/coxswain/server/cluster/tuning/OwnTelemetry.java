@@ -25,8 +25,9 @@ public final class OwnTelemetry {
   private final Supplier<Optional<SpaceAlarm>> spaceAlarm;
   private final long startNanos;
 
-  /// @param onSettling is told in each round whether the member is starting or catching up
-  /// @param writes empty unless the member has a site
+  /// @param onSettling receives, in each tuning round, whether the member is starting or catching
+  ///     up
+  /// @param writes measures the write rate; empty unless the member has a site
   public OwnTelemetry(
       Meters meters,
       Supplier<Map<Long, LinkFigures>> links,

@@ -37,9 +37,9 @@ final class Settling {
     this.keptPaceSinceNanos = startNanos;
   }
 
-  /// Takes the state of one round, and returns whether the member is settling.
+  /// Records the member's state in one tuning round, and returns whether it is settling.
   ///
-  /// @param behind whether entries that were committed in the previous round still wait to be applied
+  /// @param behind whether entries that were committed in the previous round are still unapplied
   boolean update(long nowNanos, boolean hasLeader, boolean installingSnapshot, boolean behind) {
     if (hasLeader) {
       lastLeaderSeenNanos = nowNanos;

@@ -22,13 +22,14 @@ import java.util.zip.CRC32C;
 ///
 /// Older members check it by serializing the parsed envelope again, which gives the same bytes (see [Checksums]).
 public final class EnvelopeCodec {
-  /// The tag and the value of the checksum field.
+  /// The encoded size of the checksum field, including its tag.
   public static final int CHECKSUM_BYTES = 1 + Integer.BYTES;
 
   private static final byte CHECKSUM_TAG =
       Envelope.CRC32C_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED32;
 
-  /// Replaces an envelope with a wrong checksum. No intact envelope equals it, because the checksum of no bytes is 0.
+  /// The marker that is returned for an envelope with a wrong checksum. No intact envelope equals
+  /// it, because an empty envelope has the checksum 0.
   public static final Envelope DAMAGED = Envelope.newBuilder().setCrc32C(1).build();
 
   public static final MethodDescriptor<Envelope, Envelope> CONTROL =
@@ -38,7 +39,9 @@ public final class EnvelopeCodec {
 
   private EnvelopeCodec() {}
 
-  /// @param envelope without a checksum
+  /// Serializes an envelope and appends its checksum.
+  ///
+  /// @param envelope must not have a checksum yet
   public static byte[] encode(Envelope envelope) {
     int length = envelope.getSerializedSize();
     byte[] bytes = new byte[length + CHECKSUM_BYTES];
@@ -106,7 +109,7 @@ public final class EnvelopeCodec {
     }
   }
 
-  /// Saves gRPC a copy through a buffer of its own.
+  /// An encoded envelope that gRPC can drain directly, which saves a copy.
   private static final class Encoded extends ByteArrayInputStream implements Drainable {
     Encoded(byte[] bytes) {
       super(bytes);

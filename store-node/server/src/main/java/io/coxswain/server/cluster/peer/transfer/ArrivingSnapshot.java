@@ -44,7 +44,7 @@ public final class ArrivingSnapshot {
     void sync(Disk.File file) throws IOException;
   }
 
-  /// Creates the directory.
+  /// Validates the snapshot's header and prepares the directory for its files.
   ///
   /// @param syncing syncs each completed file
   /// @throws IOException if the header is invalid or the snapshot does not fit on the disk
@@ -209,7 +209,7 @@ public final class ArrivingSnapshot {
     try {
       disk.delete(directory);
     } catch (IOException _) {
-      // The next transfer deletes it.
+      // The next transfer deletes the directory.
     }
   }
 }

@@ -34,7 +34,9 @@ public final class DepartingSnapshot {
     files.forEach(each -> sizes.put(each.getName(), each.getBytes()));
   }
 
-  /// Compares the receiver's files with the checkpoint's. Equal names prove nothing, because each member numbers its own files.
+  /// Excludes from the transfer the file prefixes that the receiver already has. It compares
+  /// digests, because each member numbers its files independently, so equal names do not imply
+  /// equal content.
   public void skipMatching(List<RetainedFile> retained) throws IOException {
     for (RetainedFile theirs : retained) {
       if (theirs.getBytes() > 0 && theirs.getBytes() <= sizes.getOrDefault(theirs.getName(), 0L)) {

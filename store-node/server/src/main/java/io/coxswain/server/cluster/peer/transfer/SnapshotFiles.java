@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Conventions between sender and receiver of a snapshot.
+/// Limits and file helpers that the sender and the receiver of a snapshot share.
 public final class SnapshotFiles {
   /// Small enough that a lost connection is noticed soon, large enough to keep a fast link busy.
   public static final int CHUNK_BYTES = 256 << 10;
@@ -52,7 +52,7 @@ public final class SnapshotFiles {
         file.close();
       }
     } catch (IOException _) {
-      // The file was only read, or it is checked before it is used again.
+      // Safe to ignore: the file was either only read, or is verified before it is reused.
     }
   }
 

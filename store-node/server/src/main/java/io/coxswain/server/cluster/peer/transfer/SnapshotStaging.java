@@ -14,7 +14,8 @@ import java.util.Map;
 /// A retained file may be torn, damaged or another leader's. It is reused only if the sender confirms the digest of its content.
 /// Not thread-safe, and no transfer may be writing during a call.
 public final class SnapshotStaging {
-  /// Bounds the time that each side needs to read one page.
+  /// The total file size in one page of the listing. It bounds the time that each side needs to
+  /// hash a page.
   private static final long PAGE_BYTES = 64L << 20;
 
   private static final int PAGE_FILES = 1000;
@@ -27,7 +28,9 @@ public final class SnapshotStaging {
 
   private long transfers;
 
-  /// @param reused the only files in the directory, by name
+  /// A directory that is ready for a transfer.
+  ///
+  /// @param reused the files kept from an earlier transfer, by name; the directory has no others
   record Prepared(String directory, Map<String, FilePrefix> reused) {}
 
   public SnapshotStaging(Disk disk, String root) {
@@ -119,7 +122,7 @@ public final class SnapshotStaging {
     try {
       disk.delete(root);
     } catch (IOException _) {
-      // The next transfer deletes them.
+      // The next transfer deletes the files.
     }
   }
 }
