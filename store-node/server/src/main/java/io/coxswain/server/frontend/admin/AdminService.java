@@ -52,9 +52,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/// Implements `coxswain.admin.v1.Admin` for one member. The state that a caller expects is checked
-/// where the change is decided. ABORTED means that the expectation was stale and nothing changed.
-/// FAILED_PRECONDITION means that the change is currently not possible.
+/// Implements `coxswain.admin.v1.Admin` for one member. A conditional request carries the epoch,
+/// index or version that the caller expects, and the component that decides the change compares it.
+/// ABORTED means that the expected value was stale and nothing changed. FAILED_PRECONDITION means
+/// that the change is currently not possible.
 public final class AdminService extends AdminGrpc.AdminImplBase {
 
   private final AdminBackend backend;

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /// Reads and updates the coordination record for [AdminService].
 ///
-/// @param applied the record as far as this member has applied its log
+/// @param applied supplies the record as of this member's applied index
 public record CoordinationAdmin(
     Proposals proposals,
     Reads reads,

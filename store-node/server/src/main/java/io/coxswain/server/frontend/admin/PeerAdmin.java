@@ -34,7 +34,8 @@ public final class PeerAdmin {
 
   private record Started(ServerServiceDefinition admin, Future<?> caughtUp) {}
 
-  /// The services for the peer port: none unless the member has a site, and verifies its peers against its own CAs.
+  /// Returns the services for the peer port. The list is empty unless the member belongs to a site
+  /// and verifies peer certificates against its configured CAs.
   public List<ServerServiceDefinition> services(Site site, TlsSettings peers) {
     boolean verified =
         peers.own().isPresent()
@@ -53,13 +54,15 @@ public final class PeerAdmin {
   /// Starts serving calls. Until then they fail with `UNAVAILABLE`, because the peer port opens
   /// before the member has started.
   ///
-  /// @param caughtUp until it completes, only `Describe` is served, as on the client port
+  /// @param caughtUp completes when the member has caught up; until then only `Describe` is served,
+  ///     as on the client port
   public void open(ServerServiceDefinition admin, Future<?> caughtUp) {
     started = new Started(admin, caughtUp);
   }
 
   private <Q, R> ServerCall.Listener<Q> startCall(ServerCall<Q, R> call, Metadata headers) {
-    // The member may also listen on an http URL, even on the same port.
+    // Check each call for TLS, because the member may also listen on an http URL, even on the same
+    // port.
     if (call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null) {
       return reject(call, Status.UNAUTHENTICATED, "this call needs TLS with a peer certificate");
     }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /// Puts, deletes and lists tenants for [AdminService].
 ///
-/// @param report every tenant with its usage, as this member has applied them
+/// @param report supplies every tenant and its usage as of this member's applied index
 public record TenantAdmin(
     Proposals proposals,
     Reads reads,
@@ -65,8 +65,8 @@ public record TenantAdmin(
         _ -> ListTenantsResponse.newBuilder().addAllTenants(report.get()).build());
   }
 
-  /// Reads first, so that this member catches up if the feature level was just raised through
-  /// another member.
+  /// Proposes the change after a linearizable read, which lets this member catch up if the feature
+  /// level was just raised through another member.
   private CompletableFuture<TenantChangeResult> propose(TenantChange change) {
     return reads
         .linearizable()

@@ -80,10 +80,11 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     if (closed) {
       return;
     }
-    // Taken before renewing: a renewal must not carry a revision at which the lease is already gone
-    // (etcd lease.go).
+    // Build the header before renewing, so that the response cannot carry a revision at which the
+    // lease is already revoked (etcd lease.go).
     ResponseHeader header = headers.now();
-    // A waiting renewal must not keep unknown fields, which can be large.
+    // Copy only the ID, so that a waiting renewal does not retain the request's unknown protobuf
+    // fields, which can be large.
     LeaseKeepAliveRequest known = LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build();
     CompletableFuture<Long> seconds =
         RequestFailed.attempt(

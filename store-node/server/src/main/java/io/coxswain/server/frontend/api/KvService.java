@@ -225,8 +225,9 @@ final class KvService extends KVGrpc.KVImplBase {
         });
   }
 
-  /// A learner serves only serializable ranges. `CallGate` filters all other calls, for which the
-  /// method alone decides.
+  /// Rejects a linearizable range on a learner, which serves only serializable ranges. `CallGate`
+  /// rejects the other calls that a learner does not serve, because the method name identifies
+  /// them.
   private void refuseOnLearner(RangeRequest request) {
     if (facts.isLearner() && !request.getSerializable()) {
       throw new RequestFailed(WireError.NOT_SUPPORTED_FOR_LEARNER);

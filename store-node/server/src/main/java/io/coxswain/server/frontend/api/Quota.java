@@ -45,8 +45,7 @@ final class Quota {
   private final Ledger memory;
   private final CallerLoop loops;
 
-  /// @param memory its key index share limits the keys in memory, as the quota limits the bytes on
-  ///     disk
+  /// @param memory the memory ledger; writes are also rejected while its key index share is full
   Quota(MemberFacts facts, Reads reads, Writes writes, Ledger memory, CallerLoop loops) {
     this.loops = loops;
     this.memory = memory;
@@ -75,7 +74,8 @@ final class Quota {
     return cost != NO_COST && (facts.diskIsLow() || !fits(cost));
   }
 
-  /// Fails with NOSPACE, and raises the alarm first unless it is active. For a low disk, the disk space monitor raises it.
+  /// Fails with NOSPACE after raising the alarm. Does not raise it if it is already active, or if
+  /// disk space is low, in which case the disk space monitor raises it.
   CompletableFuture<Void> reject() {
     if (facts.diskIsLow() || isAlarmActive()) {
       return CompletableFuture.failedFuture(new RequestFailed(WireError.NO_SPACE));
@@ -99,7 +99,7 @@ final class Quota {
     return put.getIgnoreValue() ? bytes + storedBytes(put.getKey(), kv) : bytes;
   }
 
-  /// Reads only the key index.
+  /// Returns the stored size of a key and its value, reading only the in-memory key index.
   private static long storedBytes(ByteString key, KvReads kv) {
     return kv.cost(RangeQuery.ofKey(key), ReadCost.UNLIMITED).bytes();
   }

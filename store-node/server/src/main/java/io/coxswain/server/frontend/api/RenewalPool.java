@@ -11,7 +11,9 @@ final class RenewalPool {
 
   private final Holdings<Object> borrowed = new Holdings<>();
 
-  /// Raises a stream's count by one, to `count`, if there is room.
+  /// Lends `stream` one more renewal slot, or returns false if none is available to `holder`.
+  ///
+  /// @param count the number of slots that the stream has borrowed, including the new one
   synchronized boolean tryBorrow(Holder holder, Object stream, int count) {
     boolean fits =
         borrowed.total() < (borrowed.heldBy(holder) < RESERVED_PER_HOLDER ? 2 * SIZE : SIZE);

@@ -28,7 +28,8 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Passes clients' writes through [PacedWrites] and the [WriteScheduler], each in the flow of its tenant, user or connection.
+/// Passes client writes through [PacedWrites] and the [WriteScheduler]. Each write is queued fairly
+/// by its tenant, user or connection.
 final class ScheduledWrites {
   private final MemberFacts facts;
   private final CallerLoop loops;

@@ -24,9 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Rejects a write of a full tenant before it is proposed, so that it costs the other tenants no space in the log. It raises no alarm.
+/// Rejects a write that exceeds a tenant's limits before it is proposed, so that it uses no space
+/// in the Raft log, which all tenants share. No alarm is raised.
 ///
-/// The limits are checked again when an entry is applied. A transaction that fits in one of its branches is left to that check.
+/// The limits are checked again when an entry is applied. If only one branch of a transaction
+/// exceeds them, that later check decides.
 final class TenantQuota {
   /// Large tenants with limits cannot use the last fifth of the key index. A full index raises NOSPACE for everybody, and long keys can
   /// fill it well within a limit on bytes.
@@ -58,14 +60,16 @@ final class TenantQuota {
       countAndEnforce(excesses);
       return ADMITTED;
     }
-    // This member may not have applied a deletion or a higher limit that the client has seen.
+    // Check again after a linearizable read. This member may not have applied a deletion or a
+    // higher limit that the client has seen.
     return reads
         .linearizable()
         .thenRunAsync(() -> countAndEnforce(excesses(caller, request)), loops.current());
   }
 
-  /// Counts the excesses, and rejects the write if one is enforced. For a write that will be
-  /// proposed, only key memory is counted here: the applier counts the other resources.
+  /// Counts the exceeded limits in the metrics, and rejects the write if one of them is enforced.
+  /// For a write that will be proposed, only key memory is counted here: the applier counts the
+  /// other resources.
   private void countAndEnforce(List<TenantExcess> excesses) {
     boolean rejected = TenantExcess.anyEnforced(excesses);
     for (TenantExcess excess : excesses) {
@@ -101,16 +105,17 @@ final class TenantQuota {
     return mayPass ? List.of() : branchExcesses(space, txn.getSuccessList());
   }
 
-  /// Skips a branch with a nested transaction, which may delete enough keys to stay within the
-  /// limit.
+  /// Returns the limits that a transaction branch would exceed. Returns none if the branch has a
+  /// nested transaction, which may delete enough keys to stay within them.
   private static List<TenantExcess> branchExcesses(TenantSpace space, List<RequestOp> branch) {
     return branch.stream().anyMatch(RequestOp::hasRequestTxn)
         ? List.of()
         : new TenantDemand(space, branch).exceededLimits();
   }
 
-  /// Adds the key memory excesses. Members differ in memory, so this check cannot run at apply
-  /// time, when the branch is known. `demand` therefore holds the puts of all branches.
+  /// Returns `excesses` plus an entry for each tenant that uses too much of the key index to add
+  /// keys. Members differ in memory, so this check cannot run at apply time, when the branch is
+  /// known. `demand` therefore holds the puts of all branches.
   private List<TenantExcess> withKeyMemory(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);

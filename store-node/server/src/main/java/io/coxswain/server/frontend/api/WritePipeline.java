@@ -20,9 +20,12 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Takes a write that may use storage or return keys through its steps: validate, authorize, check the tenants' limits and the quota, reserve memory for the response, wait for its turn, propose.
+/// Processes writes that may use storage or return keys. The steps are: validate, authorize, check
+/// the tenants' limits and the quota, reserve memory for the response, wait for the write
+/// scheduler, and propose.
 ///
-/// The steps run on the caller's event loop. A step that need not wait returns a completed future, so the usual write passes them in one plain loop.
+/// The steps run on the caller's event loop. A step that need not wait returns a completed future,
+/// so a typical write runs all steps synchronously.
 final class WritePipeline {
   private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
@@ -121,11 +124,13 @@ final class WritePipeline {
                 writes.proposeAuthorized(
                     write.caller, write.kind, write.request, write.call.claim()));
     ResponsePermit permit = write.permit;
-    // From here on the client must read its response, or it loses the permit.
+    // Start the permit's stall timer once the write is applied. A client that then does not read
+    // its response can lose the permit.
     return permit == null ? applied : applied.whenComplete((_, _) -> permit.recordProgress(0));
   }
 
-  /// A write on its way through the steps. It is created in the handler, where the caller and the call are current.
+  /// The state of one write in the pipeline. Create it in the gRPC handler, because it reads the
+  /// caller and the call from the current gRPC context.
   private static final class Write {
     private final CallerIdentity caller = CallerIdentity.current();
     private final ChunkedCall<?, ?> call = ChunkedResponses.current();

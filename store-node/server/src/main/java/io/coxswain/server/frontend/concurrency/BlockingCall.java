@@ -40,10 +40,11 @@ final class BlockingCall<R extends MessageLite> {
   private @Nullable Thread thread;
   private boolean aborted;
 
-  /// The memory of the response that the client has not read. It can outlive the thread.
+  /// The memory reserved for a response that the client has not read. The reservation can outlive
+  /// the call's thread.
   private volatile @Nullable CompletableFuture<AnswerBudget.Grant> unread;
 
-  /// Must be constructed in the call's handler.
+  /// Wraps the current call. Construct it in the gRPC handler, because it reads the call's context.
   BlockingCall(
       ServerCallStreamObserver<R> client,
       FairPool pool,

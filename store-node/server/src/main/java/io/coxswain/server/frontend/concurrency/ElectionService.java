@@ -158,7 +158,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         });
   }
 
-  /// The leader that an observer last saw. It has no value, because an idle observer must not keep one in memory.
+  /// The key of the leader that an observer last saw. The key's value is omitted, so that an idle
+  /// observer does not keep it in memory.
   private record Observed(ByteString key, ResponseHeader header) {}
 
   /// Sends the current leader. If there is none, waits for a candidate and returns empty.

@@ -27,14 +27,15 @@ final class OwnServices {
 
   /// @param services an in-process channel to the services
   /// @param caller the identity with which the calls are made
-  /// @param cleanup the claim on deleting the caller's key, which a redirect withdraws
+  /// @param cleanup permits deleting the caller's key after a failure; a redirect withdraws it
   OwnServices(Channel services, CallerIdentity caller, WriteClaim cleanup) {
     this.cleanup = cleanup;
     this.channel = caller.attachTo(services);
   }
 
-  /// Whether a failed call may delete its key. A redirected client continues with the same key on another member, and a late deletion
-  /// would take the lock from it unnoticed.
+  /// Returns whether a failed call may delete its lock or election key. It may not after a
+  /// redirect: the client continues with the same key on another member, and a late deletion would
+  /// silently release its lock.
   boolean tryClaimCleanup() {
     return cleanup.tryTake();
   }

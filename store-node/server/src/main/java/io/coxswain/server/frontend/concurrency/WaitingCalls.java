@@ -26,7 +26,8 @@ public record WaitingCalls(
   /// The memory of a parked virtual thread and of both ends of its inner watch.
   private static final long CALL_BYTES = 16 << 10;
 
-  /// The name is copied into keys, range ends and the response.
+  /// How many copies of the lock or election name a call holds, in keys, range ends and the
+  /// response.
   private static final long NAME_COPIES = 4;
 
   /// The body of a call. An exception ends the call with its status.
@@ -36,12 +37,12 @@ public record WaitingCalls(
         throws InterruptedException, StatusException;
   }
 
-  /// Serves a call that does not wait for other clients. To be called in the handler itself.
+  /// Serves a call that does not wait for other clients. Call it in the gRPC handler.
   <R extends MessageLite> void serve(StreamObserver<R> client, Work<R> work) {
     start(shortCalls, CALL_BYTES, client, work);
   }
 
-  /// Serves a call that waits on the lock or election `name`. To be called in the handler itself.
+  /// Serves a call that waits on the lock or election `name`. Call it in the gRPC handler.
   <R extends MessageLite> void serveWaiting(
       ByteString name, StreamObserver<R> client, Work<R> work) {
     start(waitingCalls, CALL_BYTES + NAME_COPIES * name.size(), client, work);

@@ -8,13 +8,14 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 
-/// The steps of long work on one event loop. The loop serves its sockets and other tasks between any two steps, and holders take turns.
-/// A paced holder is skipped while it must wait.
+/// Runs long work on one event loop in short steps. The loop serves its sockets and other tasks
+/// between any two steps. Clients ([Holder]) are served round-robin, and one that [Pacing]
+/// throttles is skipped.
 final class BackgroundSteps {
   private final EventExecutor loop;
   private final Pacing pacing;
 
-  /// Confined to the loop. A step stays in it while it runs.
+  /// The queued steps, including the one that is running. Confined to the event loop.
   private final FairQueue<Step> steps = new FairQueue<>();
 
   private long submitted;
@@ -28,7 +29,7 @@ final class BackgroundSteps {
     this.loop = loop;
   }
 
-  /// May be called from any thread.
+  /// Queues a step. May be called from any thread.
   void submit(Holder holder, Runnable task) {
     if (!loop.inEventLoop()) {
       loop.execute(() -> submit(holder, task));
@@ -38,8 +39,9 @@ final class BackgroundSteps {
     scheduleNext();
   }
 
-  /// Netty runs plain tasks until none is left, but picks up scheduled ones only after it has polled its sockets. The step itself runs as a
-  /// plain task, because Netty logs the exceptions of those.
+  /// Schedules the next step with a zero delay, so that socket I/O runs first: Netty drains plain
+  /// tasks without polling its sockets, but polls before it picks up scheduled ones. The step
+  /// itself then runs as a plain task, so that Netty logs its exceptions.
   private void scheduleNext() {
     if (!scheduled && !steps.isEmpty()) {
       scheduled = true;

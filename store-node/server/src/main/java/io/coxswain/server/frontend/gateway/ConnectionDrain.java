@@ -8,7 +8,8 @@ import io.netty.channel.Channel;
 final class ConnectionDrain {
   private ConnectionDrain() {}
 
-  /// The client sends new requests on a new connection, and this one closes after its last response. Any thread.
+  /// Starts the drain. The client sends new requests on a new connection, and this one closes after
+  /// its last response. May be called from any thread.
   static void start(Channel connection) {
     if (connection.isRegistered()) {
       connection

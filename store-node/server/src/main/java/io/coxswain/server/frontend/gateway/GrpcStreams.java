@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// accounts for request memory.
 final class GrpcStreams extends Http2FrameListenerDecorator {
 
-  /// Read buffers are retained whole but are only about half full.
+  /// The memory charged per received byte. Read buffers are retained whole but are only about half
+  /// full.
   private static final int BYTES_HELD_PER_BYTE = 2;
 
   private final Http2ConnectionHandler h2;
@@ -43,12 +44,13 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
 
   private final Set<String> clientStreamingPaths;
 
-  /// Holds an [Outlet] on each stream.
+  /// The key of the stream property that holds each stream's [Outlet].
   private final Http2Connection.PropertyKey outlets;
 
   private record Unfinished(GrpcMessages messages, InboundBudget.Arrival arrival) {}
 
-  /// @param clientStreamingPaths the methods that take many requests, and so do not keep them
+  /// @param clientStreamingPaths the paths of the client-streaming methods, whose calls do not
+  ///     retain their request messages
   GrpcStreams(
       Http2ConnectionHandler h2,
       InboundFlow flow,
@@ -85,7 +87,9 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     try {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     } finally {
-      ChunkSink.OPENING.set(null); // Removing it would cost a weak reference for each call.
+      // Set null instead of calling remove(), after which every call would allocate a new
+      // thread-local entry.
+      ChunkSink.OPENING.set(null);
     }
   }
 
@@ -178,7 +182,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     private final @Nullable CharSequence path;
     private final CallOrigin origin;
 
-    /// Null until a frame arrives that does not end the stream.
+    /// The state of a partly received message. Null until a DATA frame arrives that does not end
+    /// the stream.
     private @Nullable Unfinished unfinished;
 
     private FairPool.@Nullable Reservation retained;
@@ -192,7 +197,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       this.origin = ClientConnection.of(context.channel()).origin();
     }
 
-    /// Accounts for the request that the call keeps, and for messages that gRPC buffers because the service has not asked for them.
+    /// Reserves memory for the request that the call retains, and for messages that gRPC buffers
+    /// until the service requests them. Returns false if the memory is not available.
     boolean tryRetain(int newBytes, int bufferedBytes) {
       receivedBytes += newBytes;
       if (receivedBytes <= InboundBudget.SMALL_REQUEST_BYTES) {

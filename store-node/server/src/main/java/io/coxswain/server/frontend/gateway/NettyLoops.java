@@ -21,7 +21,8 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   private static final long QUIET_MILLIS = 0;
   private static final long CLOSE_MILLIS_MAX = 1000;
 
-  /// Each loop costs a stack and socket buffers, which the memory plan does not count. A pod without a CPU limit sees all CPUs of its node.
+  /// Caps the number of event loops, because a pod without a CPU limit sees all CPUs of its node.
+  /// Each loop costs a stack and socket buffers, which the memory plan does not count.
   private static final int LOOPS_MAX = 8;
 
   private final EventLoopGroup group;

@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Drives the [Pacer] from each client event loop in turn. The timer's lateness is the scheduling delay: like a request, it waits for a CPU, for
-/// the garbage collector and for the loop's other work.
+/// Ticks the [Pacer] from a timer that rotates over the client event loops. How late the timer
+/// fires measures the scheduling delay: like a request, the timer waits for a CPU, for the garbage
+/// collector and for the loop's other work.
 final class PacerTimer {
   private static final long SIZING_NANOS = 1_000_000_000;
 

@@ -18,7 +18,8 @@ import io.grpc.ServerInterceptor;
 import java.util.Collection;
 import java.util.List;
 
-/// Accounts for the objects of a parsed gRPC request. Empty operations and unknown fields take many times their length on the heap.
+/// Reserves memory for the Java objects of a parsed gRPC request. Empty transaction operations and
+/// unknown fields take many times their serialized size on the heap.
 final class ParsedRequests implements ServerInterceptor {
   private static final long OBJECT_BYTES = 64;
   private static final long UNKNOWN_FIELD_BYTES = 256;
@@ -67,7 +68,8 @@ final class ParsedRequests implements ServerInterceptor {
     };
   }
 
-  /// The frequent requests are listed because reflection is slow.
+  /// Estimates the heap overhead of a message's fields. Frequent request types have their own
+  /// cases, because protobuf reflection is slow.
   private static long fieldBytes(Message message) {
     return switch (message) {
       case PutRequest _, RangeRequest _, DeleteRangeRequest _, Compare _ -> 0;

@@ -16,7 +16,7 @@ import java.util.Set;
 final class PortNegotiator {
   private PortNegotiator() {}
 
-  /// For a port that serves gRPC, HTTP/1.1 and JSON.
+  /// Returns the connection setup for a port that serves gRPC, HTTP/1.1 and JSON.
   static ServerCredentials allProtocols(
       HttpRouter router, PortSecurity security, Set<String> clientStreamingPaths) {
     Http1 http1 = new Http1(router);
@@ -31,7 +31,7 @@ final class PortNegotiator {
     });
   }
 
-  /// For a port that serves only gRPC.
+  /// Returns the connection setup for a port that serves only gRPC.
   static ServerCredentials grpcOnly(
       InboundBudget inbound, PortSecurity security, Set<String> clientStreamingPaths) {
     return GrpcConnection.negotiatedBy(grpc -> {

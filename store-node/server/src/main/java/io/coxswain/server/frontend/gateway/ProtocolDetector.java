@@ -46,7 +46,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     boolean prefaceSoFar = ByteBufUtil.equals(in, in.readerIndex(), PREFACE, 0, seen);
     byte first = in.getByte(in.readerIndex());
     if (prefaceSoFar && seen < PREFACE.readableBytes()) {
-      return; // "P" may still become POST
+      return; // Wait for more bytes: "P" starts both the preface and POST.
     }
     if (prefaceSoFar && connections.tryAdmitHttp2(context.channel())) {
       switchToGrpc(context);

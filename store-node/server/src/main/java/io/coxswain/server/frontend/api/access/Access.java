@@ -162,7 +162,8 @@ public final class Access {
             || refused.error() == WireError.USER_EMPTY);
   }
 
-  /// Expires tokens and responds to rejected logins. To be called several times a second.
+  /// Expires tokens and sends the delayed responses to rejected logins. Call it several times a
+  /// second.
   public void tick() {
     authentication.tokens().tick(auth.get());
     authentication.passwords().tick();

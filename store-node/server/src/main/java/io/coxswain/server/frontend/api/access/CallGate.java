@@ -46,7 +46,8 @@ public final class CallGate implements ServerInterceptor {
   private static final Set<String> DATA_SERVICES =
       Set.of(KVGrpc.SERVICE_NAME, WatchGrpc.SERVICE_NAME, LeaseGrpc.SERVICE_NAME);
 
-  /// `UNAVAILABLE`, so that a client with other endpoints tries those.
+  /// The status with which a tie-breaker rejects data calls. It is `UNAVAILABLE`, so that a client
+  /// with other endpoints tries those.
   private static final Status TIE_BREAKER =
       Status.UNAVAILABLE.withDescription(
           "this member is a tie-breaker and serves no clients; remove it from the client's"

@@ -34,7 +34,9 @@ public final class CatchUpInterceptor implements ServerInterceptor {
     return HeldCall.until(facts.caughtUp(), loops, call, () -> start(call, headers, next));
   }
 
-  /// The wait also ends with a timeout. A new member may then lack the cluster's keys, and not know that authentication is enabled.
+  /// Starts the call if this member has joined the cluster, and otherwise rejects all but `Status`.
+  /// The wait for catch-up can time out. A new member may then lack the cluster's keys, and not
+  /// know that authentication is enabled.
   private <Q, R> ServerCall.Listener<Q> start(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     if (facts.hasJoined() || call.getMethodDescriptor().getFullMethodName().equals(STATUS)) {

@@ -59,7 +59,7 @@ final class HeldCall<Q> extends ServerCall.Listener<Q> {
 
   private synchronized void begin(Supplier<ServerCall.Listener<Q>> start) {
     ServerCall.Listener<Q> started = start.get();
-    // An in-process call can add events while its handler starts.
+    // Iterate by index, because an in-process call can add events while its handler starts.
     for (int i = 0; i < buffered.size(); i++) {
       buffered.get(i).accept(started);
     }

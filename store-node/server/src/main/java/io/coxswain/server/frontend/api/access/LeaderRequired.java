@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
 /// Tracks the streams whose clients want them closed when the leader is lost. Without that, a watch
 /// client cannot tell an idle cluster from a partitioned member.
 public final class LeaderRequired {
-  /// Returns true while a stream is exempt from [#endAll], because its client may yet be redirected.
+  /// The context key of a predicate that exempts a stream from [#endAll]. The predicate is true
+  /// while the stream's client may still be redirected to another member.
   public static final Context.Key<BooleanSupplier> EXEMPT =
       Context.keyWithDefault("exempt from no leader", () -> false);
 
@@ -28,7 +29,8 @@ public final class LeaderRequired {
     this.facts = facts;
   }
 
-  /// Whether a leader is known now. To be called regularly, so that the first one is noticed.
+  /// Returns whether this member knows a leader. Call it regularly, because it also records for
+  /// [#noLeaderStatus] that the member has had one.
   public boolean hasLeader() {
     boolean has = facts.leaderId() != 0;
     if (has && !hadLeader) {

@@ -42,7 +42,9 @@ public final class Logins {
     this.reads = backend.reads();
   }
 
-  /// @param proposals replicates a simple token
+  /// Verifies the user's password and issues a token.
+  ///
+  /// @param proposals replicates the token if it is of etcd's `simple` type
   /// @return the token; fails with the same error for a wrong name and a wrong password
   public CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals) {

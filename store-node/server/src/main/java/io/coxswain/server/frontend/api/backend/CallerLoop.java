@@ -13,8 +13,8 @@ public interface CallerLoop {
   /// The executor of the calling thread: the client's event loop in production, the scheduler in the simulation.
   Executor current();
 
-  /// Returns an executor on the current loop for the steps of long work, such as a large range. The
-  /// steps yield to other calls, and holders are served round-robin.
+  /// Returns an executor on the current loop for the steps of long work, such as a large range.
+  /// Other calls run between steps, and the steps of different clients ([Holder]) run round-robin.
   default Executor background(Holder holder) {
     return current();
   }

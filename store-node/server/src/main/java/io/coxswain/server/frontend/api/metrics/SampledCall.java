@@ -33,7 +33,7 @@ public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private long requestBytes;
   private long responseBytes;
 
-  /// Must be constructed while the call is being opened.
+  /// Wraps `call`. Construct it in an interceptor, because it reads the call's gRPC context.
   public SampledCall(ServerCall<Q, R> call, String user, List<TrafficSample> samples) {
     super(call);
     this.samples = samples;

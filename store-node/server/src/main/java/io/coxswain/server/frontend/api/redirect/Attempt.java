@@ -7,11 +7,12 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt at a request. Equal attempts are probably retries of the same request.
+/// Identifies one attempt at a request. Equal attempts are probably retries of the same request.
 ///
-/// @param source the connection, or the host of a client that reconnects
-/// @param requestHash 0 if the request does not identify the attempt
-/// @param deadlineSlot retries keep their deadline, whereas an application that repeats a request sets a new one
+/// @param source the connection, or the client's host if the client retries on a new connection
+/// @param requestHash the hash of the request, or 0 if a retry may carry a different request
+/// @param deadlineSlot a Go client's deadline in units of 500 ms, or 0. A retry keeps its deadline,
+///     whereas an application that repeats a request sets a new one.
 record Attempt(
     ClientKind client,
     CallKind kind,
@@ -34,7 +35,7 @@ record Attempt(
           client == ClientKind.PATRONI
               ? address.substring(0, address.lastIndexOf(':') + 1)
               : origin.connection().toString();
-      // A reopened keep-alive stream starts with any of its leases.
+      // Ignore a keep-alive request, because a reopened stream may start with a different lease.
       int hash = kind == CallKind.KEEP_ALIVE ? 0 : Objects.hashCode(request);
       long slot =
           client == ClientKind.GO && deadline != null
@@ -48,7 +49,8 @@ record Attempt(
     return deadlineSlot != 0;
   }
 
-  /// The login that the Go client sends before it opens this stream again.
+  /// Returns a key that stands for any login on this connection. The Go client logs in before it
+  /// reopens a stream.
   Attempt anyLogin() {
     return new Attempt(client, CallKind.LOGIN, requiresLeader, source, 0, 0);
   }

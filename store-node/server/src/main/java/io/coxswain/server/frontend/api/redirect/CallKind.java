@@ -11,17 +11,19 @@ import io.coxswain.server.statemachine.txn.ReadOnlyTxn;
 import io.grpc.MethodDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/// Calls, by what they need from the cluster and by when they can be rejected safely.
+/// Classifies calls by what they need from the cluster and by when they can be rejected safely.
 enum CallKind {
-  /// Status and repair calls, which are meant for this member.
+  /// A status or repair call. It targets this particular member, so it is never redirected.
   EXEMPT,
-  /// Needs the cluster only to verify an unknown token, or while the member starts.
+  /// A read of local state. It depends on other members only to verify an unknown token, or while
+  /// this member starts.
   LOCAL_READ,
   READ,
   LOGIN,
-  /// Can be rejected until Raft takes its [io.coxswain.server.statemachine.contract.WriteClaim].
+  /// A write that can be rejected safely until Raft accepts it, which its
+  /// [io.coxswain.server.statemachine.contract.WriteClaim] records.
   WRITE,
-  /// Can be rejected only before its handler starts.
+  /// A write that cannot be withdrawn, so it can be rejected only before its handler starts.
   UNCLAIMED_WRITE,
   /// Lock, Campaign and Observe, which wait for other clients.
   WAITING,
@@ -66,7 +68,10 @@ enum CallKind {
     };
   }
 
-  /// The kind of a call with this request, which is null if it has not arrived.
+  /// Refines this kind by the request's content: a serializable range, for example, is a local
+  /// read.
+  ///
+  /// @param request null if the request has not arrived
   CallKind with(@Nullable Object request) {
     return switch (request) {
       case RangeRequest range when range.getSerializable() -> LOCAL_READ;
@@ -82,7 +87,8 @@ enum CallKind {
     return this == WATCH || this == KEEP_ALIVE;
   }
 
-  /// Whether the leader responds to the call, so that it needs neither this member's log nor its disk.
+  /// Whether the call is forwarded to the leader, and so needs neither this member's Raft log nor
+  /// its disk.
   boolean isForwarded() {
     return this == KEEP_ALIVE || this == TIME_TO_LIVE;
   }

@@ -6,15 +6,16 @@ import io.grpc.Metadata;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Client libraries, by the signal that makes them try another member.
+/// Classifies client libraries by the signal that makes them try another member.
 enum ClientKind {
-  /// etcd's Go client repeats any request, up to 100 times, after one particular error text.
+  /// etcd's Go client, which retries any request up to 100 times if it fails with "there is no
+  /// connection available".
   GO,
-  /// gRPC for Java, which jetcd uses, repeats a request once after `REFUSED_STREAM`.
+  /// gRPC for Java, which jetcd uses. It retries a request once after `REFUSED_STREAM`.
   JAVA,
-  /// Patroni changes to its next member when the connection closes.
+  /// Patroni, which switches to its next endpoint when the connection closes.
   PATRONI,
-  /// No such signal is known.
+  /// Any other client. There is no known way to make it try another member.
   OTHER;
 
   private static final Metadata.Key<String> USER_AGENT =
@@ -27,7 +28,8 @@ enum ClientKind {
     }
     String agent = Objects.requireNonNullElse(headers.get(USER_AGENT), "");
     if (agent.contains("grpc-go/")) {
-      // The interceptor that retries also sets this header. Plain generated stubs have neither.
+      // Only etcd's Go client sets this header. A plain grpc-go stub does not, and it also lacks
+      // that client's retries.
       return headers.containsKey(CallGate.CLIENT_API_VERSION) ? GO : OTHER;
     }
     return agent.contains("grpc-java") ? JAVA : OTHER;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A call whose first request can be inspected before its handler starts, and that can be ended without its handler. The handler then
-/// sees a cancellation.
+/// A call whose handler can be deferred until the first request has been inspected. The call can
+/// also be closed from outside the handler, which then sees a cancellation.
 ///
 /// A handler may send on any thread. Everything else happens on the client's event loop.
 abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
@@ -19,7 +19,8 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   private @Nullable Q request;
   private boolean halfClosed;
 
-  /// Messages that the handler has requested and the transport has not been asked for. It is -1 if one was read ahead.
+  /// The number of messages that the handler has requested, minus those requested from the
+  /// transport. It starts at -1 for a deferred call, whose first message is read ahead.
   private int demand;
 
   private boolean replaying;
@@ -33,15 +34,15 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
     super(call);
   }
 
-  /// The first request of a deferred call has arrived.
+  /// Called when the first request of a deferred call arrives.
   abstract void onFirstRequest();
 
-  /// The client has read all responses.
+  /// Called when the transport has drained the call's responses and is ready for more.
   abstract void onFlushed();
 
   abstract void onEnded();
 
-  /// @param defer whether the handler waits for [#serve]
+  /// Returns the call's listener. Starts the handler immediately, or in [#serve] if `defer` is set.
   final ServerCall.Listener<Q> listen(boolean defer, Supplier<ServerCall.Listener<Q>> start) {
     if (defer) {
       deferred = start;
@@ -60,7 +61,8 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
       return;
     }
     deferred = null;
-    // The transport may deliver the next message during a request, which would overtake the first.
+    // Request no messages during the replay. The transport may deliver the next message
+    // synchronously, and it would overtake the first.
     replaying = true;
     try {
       replayTo(start.get());
@@ -85,14 +87,15 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   }
 
   private void deliver(ServerCall.Listener<Q> to, Q message) {
-    // The memory budget covers the request of a unary call until its end, but not those of a
-    // stream.
+    // Keep only a unary request. The memory budget covers it until the call ends, which is not true
+    // of a stream's messages.
     request = getMethodDescriptor().getType().clientSendsOneMessage() ? message : null;
     received++;
     to.onMessage(message);
   }
 
-  /// Cuts the handler off, and returns the call so that it can be ended. Empty if it has ended already.
+  /// Detaches the handler and returns the underlying call, which the caller must close. Returns
+  /// empty if the call has already ended.
   final synchronized Optional<ServerCall<Q, R>> abandon() {
     if (isOver()) {
       return Optional.empty();
@@ -110,7 +113,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
     return deferred != null;
   }
 
-  /// False while an interceptor holds the call, so that its service has seen no request.
+  /// Whether the service has requested a message. It has not while an interceptor delays the call.
   final boolean isReading() {
     return reading;
   }

@@ -6,10 +6,12 @@ import java.time.Duration;
 
 /// Decides when a sick member closes its client connections. Thread-safe.
 ///
-/// A member cannot see the endpoints of its Service. So it waits until it has probably left them, and repeats at growing intervals for
-/// clients that reconnected too early.
+/// A member cannot see the endpoints of its Kubernetes Service, so it waits until it has probably
+/// been removed from them. It then closes the connections repeatedly, at growing intervals, because
+/// a client that reconnects too early reaches this member again.
 final class DrainSchedule {
-  /// Two readiness probes 2 s apart, and a second for kube-proxy.
+  /// The delay before the first drain. It covers two readiness probes 2 s apart, plus 1 s for
+  /// kube-proxy.
   private static final long FIRST_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final long INTERVAL_NANOS_MIN = Duration.ofSeconds(2).toNanos();
@@ -21,7 +23,8 @@ final class DrainSchedule {
   private long intervalNanos;
   private long confirmedUntilNanos;
 
-  /// The operator knows of a working leader.
+  /// Records the operator's report that the cluster has a working leader. The report is valid for
+  /// 30 s.
   synchronized void confirmLeader(Health health, long nowNanos) {
     follow(health, nowNanos);
     confirmedUntilNanos = nowNanos + CONFIRMATION_NANOS;

@@ -5,13 +5,14 @@ import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import java.time.Duration;
 
-/// The time in which a sick member is expected to recover: it has just started, the other members
-/// are coming back, or it has just found a leader. Thread-safe.
+/// Tracks the period in which a sick member is expected to recover soon: it has just started, the
+/// other members are restarting, or it has just found a leader. Thread-safe.
 final class RecoveryWindow {
-  /// Covers the connections to the other members and an election.
+  /// The window after this member or its peers restart. It allows for reconnecting and an election.
   private static final Duration AFTER_RESTART = Duration.ofSeconds(10);
 
-  /// Covers a short catch-up and the next health check.
+  /// The window after a cut-off member finds a leader. It allows for a short catch-up and the next
+  /// health check.
   private static final Duration AFTER_NEW_LEADER = Duration.ofSeconds(2);
 
   private final MemberFacts facts;
@@ -24,7 +25,7 @@ final class RecoveryWindow {
     observe(nowNanos);
   }
 
-  /// Call it several times a second.
+  /// Extends or closes the window according to the member's health. Call it several times a second.
   synchronized void observe(long nowNanos) {
     Health health = facts.health();
     Sickness sickness = health.getSickness();

@@ -5,32 +5,37 @@ import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import java.time.Duration;
 
-/// Decides which calls a sick member rejects. A client that keeps coming back has no better member, and is served as far as possible.
-/// Thread-safe.
+/// Decides which calls a sick member rejects, so that their clients retry on another member. A
+/// client that keeps retrying here evidently has no healthy endpoint, and is served as far as
+/// possible. Thread-safe.
 final class RedirectPolicy {
-  /// Spreads the Go client's 100 attempts over more than a request timeout, and keeps `KeepAliveOnce` from spinning.
+  /// The delay before a Go client's call is rejected. It spreads the client's 100 attempts over
+  /// more than a request timeout, and keeps `KeepAliveOnce` from retrying in a tight loop.
   static final Duration DELAY = Duration.ofMillis(70);
 
-  /// The delay of a repeated read grows to this, so that its attempts outlast a loss of quorum of minutes.
+  /// The longest delay before a retried read is rejected. The delay grows so that the client's
+  /// attempts outlast a quorum loss of several minutes.
   private static final Duration READ_DELAY_MAX = Duration.ofSeconds(2);
 
-  /// A client that repeats a call for this long has found no healthy member.
+  /// A client that has retried a call for this long is assumed to have no healthy endpoint.
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /// The same if a leader works. It covers the time until a client behind a Service has a new connection.
+  /// Replaces [#PATIENCE] for Go clients while the cluster has a working leader. It gives a client
+  /// behind a Service time to get a new connection.
   private static final Duration PATIENCE_WITH_LEADER = Duration.ofSeconds(10);
 
-  /// A Go client may try this many other sick members before it returns.
+  /// The number of other sick members that a Go client may try before it retries on this one.
   private static final int OTHER_MEMBERS = 5;
 
   private static final Duration GO_RETRY = Duration.ofSeconds(1);
   private static final Duration STREAM_RETRY = Duration.ofSeconds(3);
   private static final Duration LOGIN_AFTER_WATCH = Duration.ofSeconds(30);
 
-  /// A watch that came back is ended again after this time, because other members may have recovered.
+  /// How long a stream is served after its client has retried on this member. The stream is then
+  /// closed again, because other members may have recovered.
   private static final Duration READMITTED_WATCH = Duration.ofSeconds(5);
 
-  /// How long a call that may still succeed is left alone.
+  /// How long a running call that may still succeed can wait before it is redirected.
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final MemberFacts facts;
@@ -38,9 +43,11 @@ final class RedirectPolicy {
   private final Retries retries = new Retries();
   private final SingleRetries singleRetries = new SingleRetries();
 
-  /// The treatment of a new call.
+  /// The decision about a new call.
   sealed interface Verdict {
-    /// @param readmitted the client has come back after a rejection
+    /// Serve the call.
+    ///
+    /// @param readmitted whether the call is the retry of one that this member rejected
     record Serve(boolean readmitted) implements Verdict {}
 
     /// Reject the call if the member is still sick after the delay.
@@ -65,7 +72,9 @@ final class RedirectPolicy {
   /// Whether a rejection can lead this client to a member that serves the call.
   boolean helps(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
     boolean quorumDown = facts.health().getQuorumRefuses();
-    // A firewall can refuse connections too, and "no leader" ends a Go watch permanently.
+    // If a quorum refuses connections, let a call that requires a leader fail with "no leader".
+    // Watches and their logins are still redirected: the refusals may come from a firewall, and "no
+    // leader" ends a Go watch permanently.
     if (quorumDown && requiresLeader && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
       return false;
     }
@@ -73,7 +82,8 @@ final class RedirectPolicy {
       case GO -> true;
       // Java retries at most once, so a needless rejection can reach the application.
       case JAVA -> !recovery.isOpen(nowNanos);
-      // Patroni reopens a watch on the same member, and moves it when another request has moved.
+      // Patroni reopens a rejected watch on the same member. Its watch moves only after another
+      // request has switched endpoints.
       case PATRONI -> kind != CallKind.WATCH;
       case OTHER -> false;
     };
@@ -88,7 +98,8 @@ final class RedirectPolicy {
     if (attempt.client() != ClientKind.GO && singleRetries.isRetry(attempt, nowNanos)) {
       return new Verdict.Serve(true);
     }
-    // The renewal of its lease is the only regular request that can move Patroni.
+    // Serve calls that can be forwarded to the leader, except Patroni's. The lease renewal is its
+    // only regular request whose rejection makes it switch endpoints.
     if (canForward(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
       return new Verdict.Serve(false);
     }
@@ -96,7 +107,8 @@ final class RedirectPolicy {
       return onGoArrival(attempt, nowNanos);
     }
     if (attempt.kind() == CallKind.WATCH) {
-      // jetcd reopens a watch that two members in a row have refused.
+      // jetcd reopens a watch even after gRPC's single retry was refused, so track how long it has
+      // been trying.
       retries.add(attempt, STREAM_RETRY, nowNanos);
       if (retries.age(attempt, nowNanos).orElse(Duration.ZERO).compareTo(PATIENCE) >= 0) {
         return new Verdict.Serve(true);
@@ -110,7 +122,8 @@ final class RedirectPolicy {
     boolean leaderWorks = facts.health().getLeaderWorks();
     Duration age = retries.age(attempt, nowNanos).orElse(Duration.ZERO);
     boolean persistent = age.compareTo(leaderWorks ? PATIENCE_WITH_LEADER : PATIENCE) >= 0;
-    // Without a deadline, an application that polls looks like one request that is retried.
+    // Back off only if the request has a deadline or the quorum is down. Without a deadline, an
+    // application that polls is indistinguishable from one retried request.
     boolean stranded = attempt.hasDeadline() || facts.health().getQuorumRefuses();
     Duration delay =
         persistent && stranded && kind == CallKind.READ && !leaderWorks
@@ -121,23 +134,25 @@ final class RedirectPolicy {
 
     boolean noLeader = persistent && attempt.requiresLeader() && facts.leaderId() == 0;
     if (kind == CallKind.LOGIN) {
-      // A watch that cannot log in never reopens, so its login has to report the lost quorum.
+      // A Go client reopens a watch only after a successful login, so the login must report the
+      // quorum loss in place of the watch.
       return noLeader && retries.age(attempt.anyLogin(), nowNanos).isPresent()
           ? new Verdict.NoLeader()
           : new Verdict.Reject(delay);
     }
     if (noLeader && kind == CallKind.WRITE) {
-      retries.forget(attempt); // The client gives up, so the next equal write is a new one.
+      // The client does not retry after "no leader", so the next equal write is a new request.
+      retries.forget(attempt);
     }
     return noLeader || (persistent && kind == CallKind.WATCH)
         ? new Verdict.Serve(true)
         : new Verdict.Reject(delay);
   }
 
-  /// Whether to end a call that is being served, provided that this is safe.
+  /// Whether to abort a running call. The caller checks that aborting it is safe.
   ///
   /// @param waited how long the call has waited while the member was sick
-  /// @param draining the call's connection is being closed
+  /// @param draining whether the call's connection is being closed
   boolean ends(
       Attempt.Call call,
       CallKind kind,
@@ -161,9 +176,9 @@ final class RedirectPolicy {
     return graceOver || call.client() != ClientKind.JAVA || kind != CallKind.WATCH;
   }
 
-  /// Records that a call was ended.
+  /// Records that a call was rejected or aborted, so that its retry can be recognized.
   ///
-  /// @param retriedAtOnce the client's transport repeats it
+  /// @param retriedAtOnce whether the client's transport retries the call immediately
   void onRejected(Attempt attempt, boolean retriedAtOnce, long nowNanos) {
     if (attempt.client() == ClientKind.GO) {
       if (attempt.kind() == CallKind.WATCH && attempt.requiresLeader()) {
@@ -179,7 +194,8 @@ final class RedirectPolicy {
     singleRetries.clear();
   }
 
-  /// A member with a hung disk still renews leases, on which a client with one endpoint depends.
+  /// Whether this member can forward the call to the leader. A member with a hung disk can still
+  /// renew leases that way, which a client with only one endpoint depends on.
   private boolean canForward(CallKind kind) {
     Sickness sickness = facts.health().getSickness();
     return kind.isForwarded()

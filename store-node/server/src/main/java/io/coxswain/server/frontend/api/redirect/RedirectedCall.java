@@ -27,12 +27,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out the decisions of the [RedirectPolicy] for one call, if that is safe. Confined to the client's event loop unless noted.
+/// Applies the decisions of the [RedirectPolicy] to one call, but aborts the call only when that is
+/// safe. Confined to the client's event loop unless noted.
 final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   static final Context.Key<Consumer<WatchStream>> WATCH_OPENED =
       Context.keyWithDefault("watch opened", _ -> {});
 
-  /// etcd's Go client repeats even a write after this text, so it must only end a call that had no effect.
+  /// etcd's Go client retries even a write after this status, so use it only for a call that had no
+  /// effect.
   private static final Status NOT_SENT =
       Status.UNAVAILABLE.withDescription("there is no connection available");
 
@@ -42,10 +44,12 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// gRPC for Java keeps at most 1 MiB of a request for its retry.
   private static final int JAVA_RETRY_BYTES_MAX = 1_000_000;
 
-  /// A watch ends without its progress notifications if the client or the watch lane takes longer.
+  /// How long to wait for a watch's final progress notifications to be sent. After that, the stream
+  /// is closed without them.
   private static final Duration FINISH_MAX = Duration.ofSeconds(2);
 
-  /// With a short election timeout, `no leader` would otherwise end a stream before the member is found sick.
+  /// How long a stream that can be redirected is spared the `no leader` error. With a short
+  /// election timeout, that error would otherwise close it before the member is found sick.
   private static final Duration NO_LEADER_DELAY = Duration.ofSeconds(3);
 
   /// The parts that all calls of a member share.
@@ -65,7 +69,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private final boolean logsInToReopen;
   private final Streak waiting = new Streak();
 
-  /// Confined to the lane that calls [LeaderRequired#endAll].
+  /// Measures how long the member has had no leader. Confined to the lane that calls
+  /// [LeaderRequired#endAll].
   private final Streak leaderless = new Streak();
 
   private Context context = Context.current();
@@ -149,7 +154,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     }
   }
 
-  /// Ends the call if it waits in vain. Any thread.
+  /// Schedules a check on the client's event loop that aborts the call if the policy says so. May
+  /// be called from any thread.
   void checkOnLoop(boolean draining) {
     loop.execute(() -> check(draining));
   }
@@ -176,7 +182,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     }
   }
 
-  /// Returns whether the client can safely repeat a call that its service has started.
+  /// Returns whether the client can safely retry a call that its service has started. A write is
+  /// withdrawn first, which fails once Raft has accepted it.
   private boolean withdraw(CallKind kind) {
     return switch (kind) {
       case WATCH, KEEP_ALIVE -> true;
@@ -186,7 +193,9 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     };
   }
 
-  /// jetcd resumes at the revision at which the watcher was created, so it would skip the events of a watcher that is catching up.
+  /// Sends a watch stream's final progress notifications and then closes it. A jetcd stream is
+  /// closed only if all its watchers are synced: jetcd resumes at the revision at which a watcher
+  /// was created, so it would skip the events of one that is catching up.
   private void finish(WatchStream open) {
     boolean onlyIfSynced = call.client() == ClientKind.JAVA;
     finishing = true;
@@ -204,7 +213,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     }
   }
 
-  /// Closing a watch stream drops the responses that still wait.
+  /// Closes a finished watch stream once its responses are sent. Closing it earlier would drop
+  /// them.
   @Override
   void onFlushed() {
     if (flushing && isReady()) {
@@ -217,8 +227,10 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     shared.open().remove(this);
   }
 
-  /// Patroni 4.0 demotes its primary on any error response to a lease renewal, but retries after a
-  /// lost connection. A renewal can also fail at a healthy member, during an election. Any thread.
+  /// Closes the call, or drops the connection if a Patroni lease renewal fails with `UNAVAILABLE`.
+  /// Patroni 4.0 demotes its primary on any error response to a renewal, but retries after a lost
+  /// connection. This also applies on a healthy member, where a renewal can fail during an
+  /// election. May be called from any thread.
   @Override
   public synchronized void close(Status status, Metadata trailers) {
     if (call.client() == ClientKind.PATRONI
@@ -231,7 +243,9 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     }
   }
 
-  /// @param repeatable whether the call has had no effect
+  /// Aborts the call with the signal that makes its client try another member.
+  ///
+  /// @param repeatable whether the call has had no effect, so that the client may retry it
   private void end(boolean repeatable) {
     Optional<ServerCall<Q, R>> transport = abandon();
     if (transport.isEmpty()) {
@@ -256,7 +270,9 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
             trailers);
   }
 
-  /// A Go client with two endpoints would log in at one and reopen its stream at the other, for ever. gRPC's own retry sends no login.
+  /// Whether to reject the call by refusing its stream instead of sending a status. A Go client
+  /// that logs in before reopening a stream needs this: with two endpoints, it would forever log in
+  /// at the healthy one and reopen at the sick one. gRPC's transparent retry sends no login.
   private boolean retriesRefusedStream() {
     return switch (call.client()) {
       case GO -> logsInToReopen;
@@ -271,7 +287,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
         || request.getSerializedSize() <= JAVA_RETRY_BYTES_MAX;
   }
 
-  /// Returns whether the member is sick, and remembers why.
+  /// Returns whether the member is sick, and if so stores the reason in [#cause].
   private boolean noteSickness() {
     Sickness sickness = shared.facts().health().getSickness();
     if (sickness != Sickness.NONE) {

@@ -24,9 +24,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks the calls of clients, and sends them to other members while this member is sick. Thread-safe.
+/// Tracks client calls, and while this member is sick rejects them so that their clients retry on
+/// other members. Thread-safe.
 ///
-/// It must run before every interceptor that can hold a call, and after those that attach the call's stream.
+/// This interceptor must run before every interceptor that can delay a call, and after those that
+/// attach the call's transport stream.
 public final class Redirects implements ServerInterceptor {
   /// The trailer that names the member's sickness.
   public static final Metadata.Key<String> CAUSE =
@@ -66,8 +68,8 @@ public final class Redirects implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    // The inner calls of locks and elections have no stream. A rejection of one would reach a
-    // client whose call has already written.
+    // Skip the in-process calls of locks and elections, which have no transport stream. Rejecting
+    // one would make the client retry an outer call that has already written.
     ChunkSink stream = ChunkSink.OPENING.get();
     CallKind kind = CallKind.of(call.getMethodDescriptor());
     if (!enabled || stream == null || kind == CallKind.EXEMPT) {
@@ -76,7 +78,8 @@ public final class Redirects implements ServerInterceptor {
     return new RedirectedCall<>(call, headers, kind, stream, shared).start(headers, next);
   }
 
-  /// Ends the calls that wait in vain. Call it several times a second.
+  /// While the member is sick, redirects stuck calls and periodically drains the connections. Call
+  /// it several times a second.
   ///
   /// @param drainConnections closes all client connections gracefully
   public void tick(Runnable drainConnections) {
@@ -103,7 +106,7 @@ public final class Redirects implements ServerInterceptor {
     shared.open().forEach(call -> call.checkOnLoop(draining));
   }
 
-  /// `coxswain.admin.v1.Redirect`, without authorization.
+  /// Returns the `coxswain.admin.v1.Redirect` service. The caller must add authorization.
   public ServerServiceDefinition service() {
     return new RedirectGrpc.RedirectImplBase() {
       @Override

@@ -5,16 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Remembers rejected attempts, to recognize a client that finds no other member. Thread-safe.
+/// Remembers rejected attempts, to recognize a client that keeps retrying on this member.
+/// Thread-safe.
 final class Retries {
-  /// About 1 MB. The client of a forgotten attempt is rejected like a new one.
+  /// Limits the map to about 1 MB. A retry of an evicted attempt is treated as a first attempt.
   private static final int ENTRIES_MAX = 4096;
 
   private final SequencedMap<Attempt, Series> rejected = new LinkedHashMap<>();
 
   private record Series(long sinceNanos, long expiresNanos, int count) {}
 
-  /// An equal attempt within `window` continues the series of this one.
+  /// Records a rejection. An equal attempt that arrives within `window` counts as a retry.
   synchronized void add(Attempt attempt, Duration window, long nowNanos) {
     Series before = find(attempt, nowNanos).orElse(new Series(nowNanos, nowNanos, 0));
     rejected.putLast(
@@ -24,12 +25,12 @@ final class Retries {
     }
   }
 
-  /// How long the attempt has been repeated. Empty if it is new.
+  /// Returns the time since the attempt was first rejected, or empty if it is not a retry.
   synchronized Optional<Duration> age(Attempt attempt, long nowNanos) {
     return find(attempt, nowNanos).map(series -> Duration.ofNanos(nowNanos - series.sinceNanos()));
   }
 
-  /// Returns true once for each rejection of an equal attempt.
+  /// Consumes one recorded rejection of an equal attempt. Returns false if none is left.
   synchronized boolean takeOne(Attempt attempt, long nowNanos) {
     Optional<Series> found = find(attempt, nowNanos).filter(series -> series.count() > 0);
     found.ifPresent(series ->

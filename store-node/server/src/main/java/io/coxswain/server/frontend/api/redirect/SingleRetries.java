@@ -12,7 +12,8 @@ final class SingleRetries {
 
   private final Retries expected = new Retries();
 
-  /// For each connection, one rejected attempt that has not come back. Once it is overdue, the client evidently has other endpoints.
+  /// For each connection, one rejected attempt whose retry has not arrived here. If the retry is
+  /// overdue, it went to another member, so the client has other endpoints.
   private final Map<String, Sample> samples = new HashMap<>();
 
   private record Sample(Attempt attempt, long dueNanos) {
@@ -29,7 +30,9 @@ final class SingleRetries {
     }
   }
 
-  /// A read of a client with other endpoints never counts as a retry: equal reads are common, and jetcd repeats one that fails.
+  /// Returns whether the attempt is an expected retry, and if so stops expecting it. A read from a
+  /// client with other endpoints never counts: equal reads are common, and jetcd itself retries a
+  /// failed read.
   synchronized boolean isRetry(Attempt attempt, long nowNanos) {
     Sample sample = samples.get(attempt.source());
     if (sample != null && sample.isOverdue(nowNanos)) {

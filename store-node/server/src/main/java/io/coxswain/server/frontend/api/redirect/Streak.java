@@ -2,7 +2,8 @@ package io.coxswain.server.frontend.api.redirect;
 
 import java.time.Duration;
 
-/// Measures how long a condition has held, given that it is observed at least twice a second while it does. Not thread-safe.
+/// Measures how long a condition has been continuously true. Call [#observe] at least twice a
+/// second while it is true; a gap of over 2 s restarts the measurement. Not thread-safe.
 final class Streak {
   private static final long GAP_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 

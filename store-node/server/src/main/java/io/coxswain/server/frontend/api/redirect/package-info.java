@@ -1,8 +1,9 @@
-/// **Sends the clients of a sick member to other members** (decision 091).
+/// **Redirects the clients of a sick member to other members** (decision 091).
 ///
-/// `Redirects` wraps each client call in a `RedirectedCall`. `RedirectPolicy` decides from the member's health, the `ClientKind` and the
-/// `CallKind` whether the call is served. `Retries` recognizes a client that keeps coming back, and `DrainSchedule` decides when to
-/// close connections.
+/// `Redirects` wraps each client call in a `RedirectedCall`. `RedirectPolicy` decides from the
+/// member's health, the `ClientKind` and the `CallKind` whether the call is served or rejected.
+/// `Retries` recognizes a client that keeps retrying on this member, and `DrainSchedule` decides
+/// when to close connections.
 ///
 /// Start reading at `RedirectPolicy`.
 @NullMarked

@@ -50,12 +50,13 @@ public interface ChunkSink {
   /// Resets the stream immediately and drops its unsent data. May be called from any thread.
   void reset();
 
-  /// Ends the stream so that the client's transport may repeat the request, which must have had no effect. Any thread.
+  /// Ends the stream in a way that lets the client's transport retry the request. The request must
+  /// have had no effect. May be called from any thread.
   default void refuseStream() {
     reset();
   }
 
-  /// The `User-Agent` of a JSON request, which may be the empty string. Empty for gRPC.
+  /// Returns the `User-Agent` of a JSON request (`""` if it has none), or empty for a gRPC call.
   default Optional<String> jsonUserAgent() {
     return Optional.empty();
   }

@@ -19,7 +19,7 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
   private final ChunkedCall<?, ?> stream = ChunkedResponses.current();
   private volatile boolean gone;
 
-  /// Must be constructed in the call's handler.
+  /// Wraps the current call. Construct it in the gRPC handler, because it reads the call's context.
   ///
   /// @param complete fills in the response fields that the export does not know
   public ExportCall(StreamObserver<R> client, Exports exports, UnaryOperator<R> complete) {

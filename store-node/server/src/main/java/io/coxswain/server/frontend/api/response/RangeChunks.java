@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// when the client has read the previous one and the [AnswerBudget] grants memory for it. Called
 /// only on the client's event loop.
 public final class RangeChunks {
-  /// A chunk ends with the key that brings it to this size.
+  /// The target size of a chunk. Its last key-value pair may exceed it.
   static final int CHUNK_BYTES = 256 << 10;
 
   /// The memory limit for sorting. It is small because no budget accounts for it.
@@ -85,7 +85,8 @@ public final class RangeChunks {
     scan(request);
   }
 
-  /// A sort target without an order sorts a small range, as in etcd. A large one comes in key order, where etcd sorts each chunk.
+  /// Opens the scan. If the request has a sort target but no sort order, a small range is sorted,
+  /// as in etcd. A large range is returned in key order, whereas etcd sorts each chunk.
   private void scan(RangeRequest wanted) {
     boolean sorted = wanted.getSortTarget() != RangeRequest.SortTarget.KEY;
     try {
@@ -97,7 +98,8 @@ public final class RangeChunks {
           SteppedScan.prepare(begun, replies.loops().background(call.origin().holder())),
           (found, failure) -> {
             if (sorted && failure instanceof RequestFailed && !done) {
-              // SteppedScan rejects only a range that is too large to sort.
+              // The range is too large to sort (the only RequestFailed from SteppedScan), so scan
+              // it in key order.
               scan(wanted.toBuilder().clearSortTarget().build());
             } else {
               onPrepared(found, failure);
@@ -131,7 +133,8 @@ public final class RangeChunks {
     }
   }
 
-  /// Each chunk after the first is one background step, so that a fast reader does not occupy the loop.
+  /// Reserves memory and sends the next chunk if the client is ready. Chunks after the first are
+  /// built as background steps, so that a fast reader cannot monopolize the event loop.
   private void sendWhenReady() {
     if (scan != null && !done && !waiting && client.isReady()) {
       release();

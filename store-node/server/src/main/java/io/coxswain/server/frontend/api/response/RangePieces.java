@@ -25,10 +25,11 @@ import org.slf4j.LoggerFactory;
 /// time. The next chunk is read after the previous one is written, and queues for memory with all
 /// other large responses.
 final class RangePieces implements ChunkedCall.Pieces {
-  /// A chunk ends with the key that brings it to this size.
+  /// The target size of a chunk. Its last key-value pair may exceed it.
   static final int CHUNK_BYTES = 256 << 10;
 
-  /// Covers gRPC's prefix, the header's tag and length, `more` and `count`.
+  /// The space for gRPC's length prefix, the header's tag and length, and the fields `more` and
+  /// `count`.
   private static final int FRAMING_BYTES_MAX = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(RangePieces.class);

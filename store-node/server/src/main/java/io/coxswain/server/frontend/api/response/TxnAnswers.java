@@ -49,9 +49,10 @@ public final class TxnAnswers {
     return response.toBuilder().setHeader(headers.at(response.getHeader().getRevision())).build();
   }
 
-  /// Estimates the size of what a valid transaction reads.
+  /// Estimates the response size of a validated transaction.
   ///
-  /// @param spentNanos the part of its time limit that authorization takes
+  /// @param spentNanos the time for authorization, which counts against the transaction's time
+  ///     limit
   /// @throws io.coxswain.server.base.fault.RequestFailed if the response can never fit
   public long responseBytes(TxnRequest request, long spentNanos) {
     return estimate(() -> cost.responseBytes(request, spentNanos));

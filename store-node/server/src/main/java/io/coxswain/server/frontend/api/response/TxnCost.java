@@ -139,7 +139,8 @@ final class TxnCost {
       try {
         left = left.minus(kv.cost(query, left));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture _) {
-        // At apply time the range is either rejected, or its revision exists by then.
+        // Charge nothing. At apply time the range is either rejected, or its revision exists by
+        // then.
       }
     }
   }

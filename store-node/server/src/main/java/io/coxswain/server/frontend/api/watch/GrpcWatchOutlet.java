@@ -28,7 +28,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
 
   private boolean closed;
 
-  /// Must be constructed while the call is being opened.
+  /// Creates the outlet. Construct it in the gRPC handler, because it reads the call's context.
   public GrpcWatchOutlet(
       ServerCallStreamObserver<WatchResponse> client,
       Headers headers,

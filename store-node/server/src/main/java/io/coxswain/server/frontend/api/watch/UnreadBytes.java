@@ -46,7 +46,8 @@ public final class UnreadBytes {
   private volatile long sinceNanos;
   private volatile boolean awaited;
 
-  /// Must be constructed while the call is being opened.
+  /// Starts tracking the current call. Construct it in the gRPC handler, because it reads the
+  /// call's context.
   public UnreadBytes(ServerCallStreamObserver<?> client, Ledger memory, Clock clock) {
     this.client = client;
     this.memory = memory;

@@ -97,7 +97,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return CURRENT.get();
   }
 
-  /// The holder of the call that is being opened on this thread.
+  /// Returns the user or connection that is charged for the call being opened on this thread.
   public static Holder currentHolder() {
     return HOLDER.get();
   }
@@ -147,7 +147,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return fromGoClient;
   }
 
-  /// False for a client of the JSON gateway.
+  /// Whether [#sendLarge] is supported. It is not for a client of the JSON gateway.
   boolean canSendLarge() {
     return sink.acceptsAnyMessage();
   }
@@ -191,8 +191,8 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     waiting.clear();
   }
 
-  /// Runs on the client's event loop. gRPC writes there too, so later messages cannot overtake
-  /// these.
+  /// Writes the queued messages. It runs on the client's event loop, where gRPC writes too, so
+  /// later messages cannot overtake them.
   private void sendWaiting() {
     for (ByteString next = nextChunk(); next != null; next = nextChunk()) {
       sink.send(next, _ -> onWriteDone());

@@ -59,9 +59,9 @@ public final class MemberHealth {
     return probeAfter(CompletableFuture.completedFuture(null));
   }
 
-  /// Checks that a linearizable read succeeds within the request timeout. A partitioned member is
-  /// probed more often than that, so concurrent probes share one read. A read that outlasts one
-  /// probe's timeout, as with a round trip of seconds, therefore serves the next probe.
+  /// Checks that a linearizable read succeeds within the request timeout. Concurrent probes share
+  /// one read, because reads would otherwise pile up on a partitioned member. If the read outlasts
+  /// one probe's timeout, as with a round trip of seconds, the next probe gets its result.
   ///
   /// The check fails immediately while the member is sick or recovering.
   public CompletableFuture<Optional<String>> linearizableRead() {
@@ -83,7 +83,8 @@ public final class MemberHealth {
     return answer;
   }
 
-  /// Fails the probes that wait for a read, once the member is sick. Call it several times a second.
+  /// Fails the pending linearizable read check if the member has become sick. Call it several times
+  /// a second.
   public void tick() {
     Optional<String> sickness = sickness();
     CompletableFuture<Optional<String>> waiting =

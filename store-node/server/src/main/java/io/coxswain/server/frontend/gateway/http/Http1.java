@@ -20,15 +20,15 @@ import java.util.List;
 
 /// Sets up a channel's pipeline for HTTP/1.1.
 public final class Http1 {
-  /// etcd waits this long for a request's headers.
+  /// The idle timeout of a connection. It equals etcd's timeout for reading request headers.
   private static final int IDLE_SECONDS_MAX = 300;
 
   /// The size limit for the request line, and for all headers together. It is high because tokens
   /// can be long in large organisations.
   public static final int HEAD_BYTES_MAX = 64 * 1024;
 
-  /// Apache's limit. The count needs one because a five-byte header takes thirty times its size in
-  /// memory.
+  /// The maximum number of headers, as in Apache httpd. The size limit is not enough, because a
+  /// five-byte header takes thirty times its size in memory.
   private static final int HEADERS_MAX = 100;
 
   private static final HttpHeadersFactory FEW_HEADERS =

@@ -152,7 +152,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
             : HttpReply.error(400, "400 Bad Request");
     HttpRequest unreadable =
         new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, HttpCall.MALFORMED);
-    // This handler would close the connection immediately.
+    // Remove the keep-alive handler, which would close the connection without lingering.
     context.pipeline().remove(HttpServerKeepAliveHandler.class);
     exchange(context, unreadable, Unpooled.EMPTY_BUFFER).respond(reply.with("connection", "close"));
     lingerAndClose(context);

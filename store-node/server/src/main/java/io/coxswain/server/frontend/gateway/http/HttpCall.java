@@ -54,7 +54,7 @@ public record HttpCall(
 
   /// A request body. Callers must not modify its bytes.
   public static final class Body {
-    /// The memory of an empty message that waits for its service.
+    /// The estimated heap size of the protobuf message that is parsed from one empty JSON object.
     private static final int OBJECT_BYTES = 128;
 
     private final byte[] bytes;
@@ -63,7 +63,8 @@ public record HttpCall(
       this.bytes = bytes;
     }
 
-    /// Estimates the memory of the parsed JSON objects without their contents. It far exceeds the length of a body of many `{}`.
+    /// Estimates the heap overhead of the messages parsed from this body, by counting its JSON
+    /// objects. For a body of many `{}`, the overhead far exceeds the body's length.
     long objectBytes() {
       long objects = 0;
       for (byte each : bytes) {

@@ -17,7 +17,7 @@ public final class HttpRouter implements Handler {
   private static final String JSON_PREFIX = "/v3/";
   private static final String OLD_JSON_PREFIX = "/v3beta/";
 
-  /// RFC 9110, 5.6.7.
+  /// The format of the `Date` header (RFC 9110, 5.6.7).
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
@@ -72,7 +72,8 @@ public final class HttpRouter implements Handler {
     }
   }
 
-  /// An open exchange keeps both its body and the message parsed from it.
+  /// Reserves memory for the request body and the message parsed from it, both of which the
+  /// exchange keeps until it ends. Returns false if the memory is not available.
   private boolean tryRetainBody(Exchange exchange) {
     int length = exchange.call().body().bytes().length;
     long objectBytes = exchange.call().body().objectBytes();

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// Serves one call of the JSON API over a WebSocket (RFC 6455), as etcd does. Each request and each
 /// response is one message.
 final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
-  /// Larger messages would have to queue for memory, which `UndecodedBytes` does not support.
+  /// The size limit of a message. Larger messages would have to queue for memory, which
+  /// `UndecodedBytes` does not support.
   private static final int MESSAGE_BYTES_MAX = Http1.HEAD_BYTES_MAX;
 
   /// A browser cannot set headers on a WebSocket, so it sends `Bearer` and its token as
@@ -43,8 +44,8 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   private final HttpCall opening;
   private @Nullable WebSocketExchange exchange;
 
-  /// The memory reserved for a later message that waits for its service. It at least doubles when
-  /// it grows.
+  /// The memory reserved for messages after the first, while the service has yet to read them. The
+  /// reservation at least doubles when it grows.
   private long reservedBytes;
 
   WebSocketHandler(HttpRouter router, HeldRequest held, HttpCall opening) {

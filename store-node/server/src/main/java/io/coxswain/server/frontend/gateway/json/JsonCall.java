@@ -85,7 +85,8 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
             .newCall(method, CallOptions.DEFAULT);
     call = started;
     exchange.onDisconnect(() -> started.cancel("the HTTP client disconnected", null));
-    ChunkSink.OPENING.set(rangeSink); // the call is opened on this thread
+    // The server side of the call starts on this thread, and reads the sink from here.
+    ChunkSink.OPENING.set(rangeSink);
     try {
       started.start(this, metadata);
     } finally {

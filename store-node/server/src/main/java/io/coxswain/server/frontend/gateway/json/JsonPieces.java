@@ -15,8 +15,8 @@ import java.util.NoSuchElementException;
 /// Prints a message of any size as JSON, one chunk at a time. The concatenated chunks equal the
 /// output of [Json#print].
 final class JsonPieces implements Iterator<ByteString> {
-  /// A message up to this size is printed whole. A chunk ends with the part that brings it to this
-  /// size.
+  /// The target size of a chunk, which its last part may exceed. A message up to this size is
+  /// printed whole.
   private static final int CHUNK_BYTES = 64 << 10;
 
   private static final int SCALARS_AT_ONCE = 1000;

@@ -70,7 +70,8 @@ final class ProtoJsonScalars {
     return json.getText();
   }
 
-  /// Ignores line breaks. Go ignores them too, but can mistake them for missing padding.
+  /// Decodes a base64 value, ignoring line breaks. Go ignores them too, but can mistake them for
+  /// missing padding.
   private ByteString bytes(FieldDescriptor field) throws IOException {
     String text = text(field);
     boolean hasLineBreaks = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;

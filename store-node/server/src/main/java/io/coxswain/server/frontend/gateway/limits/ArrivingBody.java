@@ -7,7 +7,8 @@ import io.netty.buffer.Unpooled;
 /// Buffers a request body while it arrives. The buffer grows with the received bytes and is never
 /// preallocated from the declared length.
 public final class ArrivingBody {
-  /// Parsing holds a body as bytes, as text, as a tree and as a message.
+  /// The memory charged per received byte. Parsing holds a body as bytes, as text, as a tree and as
+  /// a message.
   public static final int BYTES_HELD_PER_BYTE = 4;
 
   private final int bytesMax;

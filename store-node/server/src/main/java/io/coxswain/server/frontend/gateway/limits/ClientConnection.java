@@ -16,10 +16,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Determines whose share the requests of one connection count against. Used on the connection's event loop only.
+/// Determines the user or connection ([Holder]) that is charged for a connection's requests. Used
+/// only on the connection's event loop.
 ///
-/// A request without valid credentials counts against the connection's latest user, so a client whose token has expired can log in again during a
-/// flood of anonymous requests.
+/// A request without valid credentials is charged to the connection's latest user, so that a client
+/// whose token has expired can log in again during a flood of anonymous requests.
 public final class ClientConnection {
   private static final AttributeKey<ClientConnection> KEY = AttributeKey.valueOf("coxswain.client");
   private static final List<AsciiString> TOKEN_HEADERS =
@@ -33,7 +34,7 @@ public final class ClientConnection {
   private final PacedInput input;
   private CallOrigin origin;
 
-  /// Saves verifying the same token for every request.
+  /// The last token that was verified, cached so that it is not verified again for every request.
   private @Nullable CharSequence verifiedToken;
 
   private ClientConnection(

@@ -65,7 +65,8 @@ public final class ConnectionLimit {
 
   private final Ledger memory;
 
-  /// Half of the process's limit. The rest is for data files and peer connections.
+  /// The file descriptors available to client connections: half of the process's limit. The rest is
+  /// for data files and peer connections.
   private final long fileDescriptors;
 
   private final Users users;
@@ -131,7 +132,8 @@ public final class ConnectionLimit {
     calls.tick();
   }
 
-  /// With authentication disabled, the holder of a connection is the client's host.
+  /// Returns the holder that a new connection is charged to: anonymous if authentication is
+  /// enabled, and otherwise the client's host.
   private Holder initialHolder(Channel connection) {
     if (users.isAuthEnabled()) {
       return Holder.ANONYMOUS;
@@ -188,7 +190,8 @@ public final class ConnectionLimit {
     if (connection.isRegistered()) {
       connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));
     } else {
-      // Just accepted: the initializer runs once the connection has an event loop.
+      // A newly accepted connection has no event loop yet, so abort it when it is registered with
+      // one.
       connection
           .pipeline()
           .addFirst(
@@ -246,7 +249,8 @@ public final class ConnectionLimit {
       overflowMax = allowOverflow ? OVERFLOW_MAX : 0;
     }
 
-    /// Counts a connection until it is closed, or closes it.
+    /// Admits a newly accepted connection and tracks it until it closes, or closes it if it is over
+    /// the limit.
     @Override
     public void channelRead(ChannelHandlerContext listening, Object message) {
       Channel connection = (Channel) message;

@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/// The admitted connections by holder. It chooses the connection to close when there are too many. Thread-safe.
+/// Tracks admitted connections by user or host ([Holder]), and chooses which to close when there
+/// are too many. Thread-safe.
 ///
-/// @param <C> a connection
+/// @param <C> the connection type
 final class OpenConnections<C> {
-  /// An evicted client reconnects at once and evicts the next one, whereas a rejected client backs off. This bounds the churn.
+  /// Limits evictions in order to bound connection churn. An evicted client reconnects immediately
+  /// and evicts another, whereas a rejected client backs off.
   static final int EVICTIONS_PER_TICK = 16;
 
   private final Map<C, Holder> holders = new HashMap<>();
@@ -24,7 +26,7 @@ final class OpenConnections<C> {
     holdings.set(holder, connection, 1);
   }
 
-  /// Does nothing for a connection that is not admitted.
+  /// Charges a connection to another holder. Does nothing if the connection is not tracked.
   synchronized void reassign(C connection, Holder holder) {
     if (holders.containsKey(connection)) {
       remove(connection);
@@ -39,9 +41,11 @@ final class OpenConnections<C> {
     }
   }
 
-  /// Removes a connection in favour of a new one, or returns empty if the new one is to be rejected.
+  /// Removes and returns a connection to make room for one of `newcomer`, or returns empty if the
+  /// new connection must be rejected.
   ///
-  /// Every user starts as an anonymous connection. If those are the largest holder, the one that has had the most time to log in is removed.
+  /// Every connection is anonymous until it logs in. If anonymous connections are the largest
+  /// group, the oldest is removed, because it has had the most time to log in.
   synchronized Optional<C> evictFor(Holder newcomer) {
     if (evictions >= EVICTIONS_PER_TICK) {
       return Optional.empty();
@@ -55,7 +59,7 @@ final class OpenConnections<C> {
     return removeFirst(candidates);
   }
 
-  /// Removes the newest connection of the largest holder.
+  /// Removes and returns the newest connection of the holder that has the most.
   synchronized Optional<C> evict() {
     return removeFirst(holdings.itemsOfLargestAbove(0).reversed());
   }

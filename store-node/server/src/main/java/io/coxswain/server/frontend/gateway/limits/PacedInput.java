@@ -18,16 +18,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Charges the time that an HTTP/2 connection's requests take to read, and stops reading while its user must wait. So a client that retries
-/// rejected requests at once cannot keep the event loop busy. Used on the connection's event loop only.
+/// Throttles reading from an HTTP/2 connection. It charges the time spent on reads to the
+/// connection's user, and pauses reading while [Pacing] throttles that user. A client that
+/// immediately retries rejected requests therefore cannot keep the event loop busy. Used only on
+/// the connection's event loop.
 ///
-/// A pause delays everything on the connection. If a user renews leases on it, it is therefore paused only after a rejection.
+/// A pause delays every stream, so a connection on which a user renews leases is paused only after
+/// one of its streams was rejected.
 public final class PacedInput extends ChannelDuplexHandler {
   /// Bounds a pause, so that every connection makes progress however busy the user's other
   /// connections are.
   static final int RETRIES_MAX = 10;
 
-  /// Requests pile up during a pause, and a full-sized read could hold a thousand.
+  /// The read size for a throttled or bursting connection. Requests pile up during a pause, and a
+  /// full-sized read could hold a thousand.
   private static final int SMALL_READ_BYTES = 2048;
 
   /// After a read with this many new streams, reads stay small even if the user is not paced yet.
@@ -98,7 +102,8 @@ public final class PacedInput extends ChannelDuplexHandler {
     }
   }
 
-  /// The TLS and HTTP/2 handlers request more input themselves when automatic reading is off.
+  /// Drops read requests during a pause. The TLS and HTTP/2 handlers issue them even when auto-read
+  /// is off.
   @Override
   public void read(ChannelHandlerContext context) {
     if (!paused) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// With authentication enabled, connections that have never presented valid credentials have a small pool of their own, and their calls end after
 /// [#ANONYMOUS_LIFETIME].
 public final class StreamBudget {
-  /// Long enough for a login or a probe on a busy member.
+  /// The time limit of an unauthenticated call. It is long enough for a login or a probe on a busy
+  /// member.
   static final Duration ANONYMOUS_LIFETIME = Duration.ofSeconds(15);
 
   private final Clock clock;
@@ -28,7 +29,8 @@ public final class StreamBudget {
   private final FairPool waitingCalls;
   private final Set<Slot> expiring = ConcurrentHashMap.newKeySet();
 
-  /// @param clientBytes the memory for connections and their calls. The pools leave a part of it, so that new clients can connect.
+  /// @param clientBytes the memory for connections and their calls; the pools never use all of it,
+  ///     so that new clients can connect
   StreamBudget(LongSupplier clientBytes, Clock clock) {
     this.clock = clock;
     this.streams = new FairPool(() -> capacityBeside(waitingCalls(), clientBytes.getAsLong()));
@@ -36,7 +38,8 @@ public final class StreamBudget {
     this.anonymousStreams = new FairPool(() -> clientBytes.getAsLong() / 32);
   }
 
-  /// Streams and waiting calls each have a quarter of the memory, and share a third quarter.
+  /// Returns the capacity of the stream pool or the waiting-call pool, given the other one. Each is
+  /// guaranteed a quarter of `clientBytes`, and the two share another quarter.
   private static long capacityBeside(FairPool other, long clientBytes) {
     return Math.clamp(clientBytes * 3 / 4 - other.used(), clientBytes / 4, clientBytes / 2);
   }
@@ -49,7 +52,8 @@ public final class StreamBudget {
     return anonymousStreams;
   }
 
-  /// For Lock and Election calls that wait. It is separate so that waiters cannot crowd out the `Unlock` that they wait for.
+  /// Returns the pool for blocked Lock and Election calls. It is separate so that they cannot use
+  /// up the memory for the `Unlock` that they wait for.
   public FairPool waitingCalls() {
     return waitingCalls;
   }
@@ -58,7 +62,7 @@ public final class StreamBudget {
     return streams.used() + anonymousStreams.used() + waitingCalls.used();
   }
 
-  /// Identifies the caller of a new call, and creates its empty slot.
+  /// Identifies the caller of a new call, and returns an empty memory reservation for the call.
   ///
   /// @param abort ends the call; runs on the connection's event loop
   Slot open(

@@ -13,9 +13,11 @@ public final class StreamResets {
 
   private StreamResets() {}
 
-  /// Resets a stream if it is still open. gRPC sees a cancellation by the client. Must be called on the connection's event loop.
+  /// Resets a stream if it is still open. gRPC sees a cancellation by the client. Must be called on
+  /// the connection's event loop.
   ///
-  /// @param reason after `INTERNAL_ERROR`, etcd's clients resume their watches
+  /// @param reason the error code to send; etcd's clients resume their watches after
+  ///     `INTERNAL_ERROR`
   public static void reset(
       Http2ConnectionHandler h2, ChannelHandlerContext context, int streamId, Http2Error reason) {
     if (h2.connection().stream(streamId) == null) {

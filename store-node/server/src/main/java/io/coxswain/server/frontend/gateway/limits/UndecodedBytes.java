@@ -19,7 +19,7 @@ public final class UndecodedBytes implements InboundBudget.Sender {
   /// The fixed cost of a connection covers this many bytes.
   private static final int FREE_BYTES = 4096;
 
-  /// Buffers double when they grow.
+  /// The memory charged per buffered byte, because buffers double when they grow.
   private static final int BYTES_HELD_PER_BYTE = 2;
 
   private static final int REQUEST_LINE_BYTES = "  HTTP/1.1\r\n\r\n".length();

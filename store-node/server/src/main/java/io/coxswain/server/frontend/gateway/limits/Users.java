@@ -4,7 +4,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// Maps credentials to the user whose share a request counts against.
+/// Resolves credentials to the user who is charged for a request's memory and CPU time.
 public interface Users {
   boolean isAuthEnabled();
 
