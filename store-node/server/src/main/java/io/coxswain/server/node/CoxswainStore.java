@@ -135,14 +135,15 @@ public final class CoxswainStore {
     ServiceManager.notifyReady();
     member.bindProcessMetrics();
 
-    // This variable exists because a StoreCluster can set neither the warm-up flag nor the flag's
-    // own variable.
+    // This extra environment variable lets a StoreCluster disable the JIT warm-up. Its spec can set
+    // neither the warm-up flag nor that flag's environment variable.
     if (!"off".equals(System.getenv("COXSWAIN_STORE_WARM_UP"))) {
       warmUp.run();
     }
   }
 
-  /// Initializes the JSON library and links the Raft core on another CPU, while the main thread opens ports and waits for peers.
+  /// Preloads the classes of the JSON library and the Raft core in the background, while the main
+  /// thread opens ports and waits for peers.
   private static void preload() {
     var _ =
         ConfigChangeContext.decode(1, ConfigChangeContext.ofInitialMember(1, List.of()).encode());
@@ -176,8 +177,9 @@ public final class CoxswainStore {
     Runtime.getRuntime().halt(0);
   }
 
-  /// Ends the output with this message, because a pod's status shows only the end. Some flags are rejected while other threads already log.
-  /// The lock keeps [#fatal] from halting the process in between.
+  /// Stops logging and prints a configuration error as the last output, because a pod's status
+  /// shows only the end. Other threads may already be logging when a flag is rejected. The lock
+  /// keeps [#fatal] from halting the process before the message is printed.
   private static synchronized void printLast(ConfigRefused refused) {
     var _ = LogSetup.stop();
     System.err.println(refused.getMessage());

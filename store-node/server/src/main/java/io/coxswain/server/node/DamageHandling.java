@@ -15,7 +15,8 @@ final class DamageHandling {
 
   private DamageHandling() {}
 
-  /// Records damage that has stopped a lane, and reports it as `STATE_DAMAGED`.
+  /// Wraps the handler for lane failures. If state store damage caused a failure, the wrapper
+  /// records it in `marker` and reports it as `STATE_DAMAGED`.
   static ThreadLanes.UncaughtFailure recordingHandler(
       DamageMarker marker, ThreadLanes.UncaughtFailure fatal) {
     return (lane, failure) -> {
@@ -36,7 +37,8 @@ final class DamageHandling {
             leadership::describe,
             peers.calls()::features,
             target -> {
-              var _ = leadership.transferTo(target); // The next round repeats one that fails.
+              // The monitor retries a failed transfer in its next round.
+              var _ = leadership.transferTo(target);
             });
     var _ =
         world

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets a member start in a data directory of etcd, by converting it first.
+/// Converts an etcd data directory at startup, so that a member can run in it.
 final class EtcdStart implements EtcdDirectory.Converter {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdStart.class);
   private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);

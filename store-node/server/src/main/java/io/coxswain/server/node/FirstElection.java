@@ -3,8 +3,9 @@ package io.coxswain.server.node;
 import io.coxswain.server.cluster.consensus.ConsensusView;
 import java.util.Map;
 
-/// Spares a new cluster the wait for an election timeout: the member with the lowest ID starts a pre-vote once it is connected to all others.
-/// If that fails, the election timers still run.
+/// Starts a new cluster's first election without waiting for an election timeout. The member with
+/// the lowest ID starts a pre-vote once it is connected to all others. If that fails, the normal
+/// election timers apply.
 
 final class FirstElection {
   /// The term that a bootstrap or a restore writes. It never has a leader.

@@ -12,7 +12,7 @@ import org.slf4j.event.KeyValuePair;
 /// One JSON object per line with the keys of etcd's logger: `level`, `ts`, `logger`, `msg`, then the
 /// event's own, then `error`.
 final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
-  /// Leaves room for a stack trace with its causes.
+  /// The length limit of a logged value. It is large enough for a stack trace with its causes.
   static final int VALUE_CHARS_MAX = 16_384;
 
   @Override

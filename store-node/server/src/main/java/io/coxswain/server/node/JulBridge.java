@@ -8,7 +8,8 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Passes the records of `java.util.logging`, which gRPC uses, to the member's log. Its own handler would block on stderr.
+/// Forwards the records of `java.util.logging`, which gRPC uses, to the member's logs. The default
+/// `java.util.logging` handler could block on stderr.
 final class JulBridge extends Handler {
   private final SimpleFormatter formatter = new SimpleFormatter();
 

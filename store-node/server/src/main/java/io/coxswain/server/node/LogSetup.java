@@ -52,7 +52,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   private static final java.util.logging.Logger GRPC =
       java.util.logging.Logger.getLogger("io.grpc");
 
-  /// An exit waits this long for a blocked log output.
+  /// How long an exiting process waits for a blocked log output.
   private static final long FLUSH_SECONDS_MAX = 2;
 
   @Override
@@ -101,7 +101,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return await(CompletableFuture.allOf(flushes.toArray(CompletableFuture[]::new)));
   }
 
-  /// Prints a line on stderr, unless that stays blocked.
+  /// Prints a line on stderr, waiting at most [#FLUSH_SECONDS_MAX] seconds if stderr is blocked.
   static void printOnStderr(String line) {
     var _ =
         await(
@@ -172,7 +172,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
-  /// Logback reports failures to its status list instead of throwing them.
+  /// Describes Logback's most recent failure. Logback records failures in its status list instead
+  /// of throwing them.
   private static String lastFailure(LoggerContext context) {
     return context.getStatusManager().getCopyOfStatusList().reversed().stream()
         .filter(status -> status.getThrowable() != null)

@@ -18,9 +18,10 @@ import io.coxswain.server.storage.mvcc.TenantSpace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Facts about this member, for its clients.
+/// Exposes this member's identity and current status to the client services.
 ///
-/// @param caughtUp see `ClusterMonitor`
+/// @param caughtUp completes when the member has caught up after its start, or that wait has timed
+///     out; see `ClusterMonitor`
 record NodeFacts(
     long clusterId,
     long memberId,

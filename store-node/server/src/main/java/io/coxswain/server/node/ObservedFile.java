@@ -4,7 +4,7 @@ import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A file whose reads are announced to an observer, which can fail them.
+/// A file that calls an observer before each read. The observer can throw to abort the read.
 record ObservedFile(Disk.File source, ObservedFile.Observer observer) implements Disk.File {
   interface Observer {
     void beforeRead(int bytes) throws IOException;

@@ -24,7 +24,8 @@ interface PeerLinks {
   /// is reported as `Input.SnapshotSent`.
   void sendSnapshot(Ready.SnapshotRequest request);
 
-  /// The index after which members that catch up from a snapshot need the log, or `Long.MAX_VALUE`.
+  /// Returns the index after which the Raft log must be kept for members that catch up from a
+  /// snapshot, or `Long.MAX_VALUE` if there are none.
   long logNeededAfter();
 
   /// Replaces the set of peers and their addresses.
@@ -36,7 +37,8 @@ interface PeerLinks {
   /// The measurements of the peer links, by member ID.
   Map<Long, LinkFigures> linkStats();
 
-  /// Tells the meters at both ends of each link whether this member is starting or catching up.
+  /// Sets whether this member is starting or catching up. The link measurements on this member and
+  /// on its peers take that into account.
   void setSettling(boolean settling);
 
   /// The client for request-response calls to peers.
@@ -45,6 +47,6 @@ interface PeerLinks {
   /// The timeouts of peer communication.
   Deadlines deadlines();
 
-  /// The links as the health checks use them.
+  /// Returns the view of the peer connections that the health monitor uses.
   HealthLinks health();
 }

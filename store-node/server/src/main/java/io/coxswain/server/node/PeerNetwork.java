@@ -63,7 +63,7 @@ final class PeerNetwork {
     this.deadlines = new Deadlines(Duration.ofMillis(config.timing().electionMillis()));
   }
 
-  /// The member's only [Deadlines].
+  /// Returns the peer timeouts, which all components of the member share.
   Deadlines deadlines() {
     return deadlines;
   }

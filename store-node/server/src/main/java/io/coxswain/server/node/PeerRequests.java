@@ -128,7 +128,8 @@ public final class PeerRequests implements PeerHandler {
     if (handler != null && !(request.hasFeatureInspection() && damaged.getAsBoolean())) {
       return handler.handle(request);
     }
-    // NOT_LEADER would be mistaken for the response of a release without feature levels.
+    // Reject a feature inspection with UNHEALTHY. The peer would take NOT_LEADER to mean that this
+    // member runs a release without feature levels.
     return CompletableFuture.completedFuture(
         ForwardCodec.errorReply(
             request.hasFeatureInspection() ? WireError.UNHEALTHY : WireError.NOT_LEADER));

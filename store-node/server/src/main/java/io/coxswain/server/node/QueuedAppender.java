@@ -31,7 +31,8 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     this.output = output;
   }
 
-  /// Formats on the caller's thread, because the record's values may change later.
+  /// Formats the event and queues the line. Formatting runs on the caller's thread, because the
+  /// event's arguments may change later.
   @Override
   protected void append(ILoggingEvent event) {
     long limit =

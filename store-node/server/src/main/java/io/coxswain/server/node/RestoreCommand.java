@@ -147,7 +147,8 @@ public final class RestoreCommand {
     }
   }
 
-  /// A restore reads the file twice: for its checksum, and for its content.
+  /// Wraps the snapshot file so that reading it logs progress. The total is twice its size, because
+  /// a restore reads it once for the checksum and once for the content.
   private static Disk.File withProgress(Disk.File source) throws IOException {
     long total = 2 * source.size();
     Milestones progress = Milestones.ofBytes();
@@ -182,7 +183,8 @@ public final class RestoreCommand {
             .collect(Collectors.joining());
   }
 
-  /// The operator shows this text in a StoreTask, whose reader has no use for paths inside the pod.
+  /// Summarizes a staged restore. The text has no paths inside the pod, because the operator shows
+  /// it in a StoreTask's status.
   private static String describeStaged(Restore.Restored restored) {
     SnapshotImport.Summary content = restored.content();
     return "Restored revision %d, keys %d, leases %d, users %d, authentication %s. The new cluster ID is %x.\n"

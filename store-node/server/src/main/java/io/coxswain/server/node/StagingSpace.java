@@ -20,11 +20,13 @@ final class StagingSpace implements ObservedFile.Observer {
   private StagingSpace(Disk disk, String subject) throws IOException {
     this.subject = subject;
     this.disk = disk;
-    // The member raises NOSPACE below one margin. The second is for data that neither process has
-    // flushed yet.
+    // Reserve twice the margin at which the member raises NOSPACE. The extra margin covers data
+    // that the member and the restore have not flushed yet.
     this.reservedBytes = 2 * DiskSpaceMonitor.Margin.of(disk.capacityBytes()).bytes();
   }
 
+  /// Wraps `source` so that reading it fails once `disk` is low on space.
+  ///
   /// @param name describes the source in the error message
   /// @throws StoreFault `RESTORE_REFUSED` if the disk has no space for data of the file's size
   static Disk.File guard(Disk.File source, Disk disk, String name) throws IOException {
@@ -34,9 +36,9 @@ final class StagingSpace implements ObservedFile.Observer {
     return new ObservedFile(source, space);
   }
 
-  /// Protects the member from working files in another directory, which may share its file system.
-  ///
-  /// @return a check that throws `RESTORE_REFUSED` once the disk is low on space
+  /// Returns a check that throws `RESTORE_REFUSED` once `disk` is low on space. It protects the
+  /// member from a restore's working files, which are in another directory but may share its file
+  /// system.
   static Runnable spaceCheck(Disk disk) throws IOException {
     StagingSpace space = new StagingSpace(disk, "The backup");
     return () -> {

@@ -75,7 +75,8 @@ public final class ToolSupport {
     return RestoreConfig.read(arguments, System.getenv(), new CoxswainStore.ThisMachine());
   }
 
-  /// Writes the data of a stopped member to `file`, and says what it contains; see [DataDirectoryExport].
+  /// Writes the data of a stopped member to `file` and returns a summary; see
+  /// [DataDirectoryExport].
   ///
   /// @param copy a new directory for the working copy
   public static String exportDataDirectory(

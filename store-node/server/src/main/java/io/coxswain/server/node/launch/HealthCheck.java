@@ -7,8 +7,9 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.List;
 
-/// `coxswain-store health [URL]`, for container engines that can only run a command. It runs in the launcher's small JVM, because it
-/// shares the member's memory limit.
+/// Implements `coxswain-store health [URL]`, for container engines whose health checks can only run
+/// a command. It runs in the launcher's small JVM, because its memory counts against the
+/// container's limit.
 final class HealthCheck {
   private static final String DEFAULT_URL = "http://127.0.0.1:2379";
 

@@ -57,7 +57,8 @@ public final class Launcher {
         : arguments;
   }
 
-  /// What follows the JVM's options: the member's jar, or the class path and main class of the tools, and then the arguments.
+  /// Returns the command line after the JVM options: the member's jar, or the class path and main
+  /// class of the tools, followed by `arguments`.
   ///
   /// @throws FileNotFoundException if the arguments name a tool and the tools are not installed
   static List<String> programArguments(Path jar, List<String> arguments)
@@ -72,7 +73,7 @@ public final class Launcher {
                     + " in a source checkout run: ./mvnw -DskipTests package")
                 .formatted(arguments.getFirst(), tools));
       }
-      // The member's class path comes first, so that the AOT cache fits both.
+      // The member's jar comes first, so that the member's AOT cache is also valid for the tools.
       argv.addAll(List.of("-cp", jar + ":" + tools + "/*", "io.coxswain.tools.command.Commands"));
     } else {
       argv.addAll(List.of("-jar", jar.toString()));

@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// @param <A> the response type
 final class Burst<A> {
-  /// The time limit of a burst. A slow machine keeps the JIT profiles collected until then.
+  /// The time limit of a burst. Reaching it is not a failure: a slow machine just collects fewer
+  /// JIT profiles.
   private static final long SECONDS_MAX = 20;
 
   private final int total;

@@ -26,7 +26,8 @@ final class IdleGate {
   /// A scratch cluster is worth starting only on a host that has been mostly idle for a second.
   private static final double IDLE_CORES_TO_START = 0.5;
 
-  /// The diagnosis reports a CPU shortage above 0.5.
+  /// The CPU pressure at which the warm-up pauses. It is below 0.5, above which the diagnosis
+  /// reports a CPU shortage.
   private static final double PRESSURE_MAX = 0.4;
 
   private static final double SHARE_OF_LIMIT = 0.5;
@@ -70,7 +71,8 @@ final class IdleGate {
     return check(nowNanos) == Verdict.RUN && last.idleCoresSince(before) >= IDLE_CORES_TO_START;
   }
 
-  /// Cheap enough to be called before every request.
+  /// Decides whether the warm-up runs, pauses or stops. It is cheap enough to call before every
+  /// request.
   Verdict check(long nowNanos) {
     if (nowNanos - last.atNanos >= SAMPLE_NANOS) {
       Sample now = sample(nowNanos);
@@ -104,7 +106,8 @@ final class IdleGate {
     return quiet && idle && load.cpuPressure() < PRESSURE_MAX ? Verdict.RUN : Verdict.PAUSE;
   }
 
-  /// Unused budget is not saved, because the kernel does not save unused quota either.
+  /// Whether the process has used more CPU time than the warm-up's share of the CPU limit. Unused
+  /// budget does not accumulate, just like the kernel's CPU quota.
   private boolean exceedsBudget(long nowNanos) {
     if (budgetCores == 0) {
       return false;

@@ -2,7 +2,8 @@ package io.coxswain.server.node.warmup;
 
 /// The load measurements that decide whether the warm-up may run. Times and counts are cumulative.
 public interface Load {
-  /// The real member's client messages plus its applied entries.
+  /// The number of client messages that the real member has received, plus the entries it has
+  /// applied.
   long requests();
 
   /// Whether the real member leaves enough heap for a scratch cluster.

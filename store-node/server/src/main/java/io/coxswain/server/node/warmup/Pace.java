@@ -8,6 +8,6 @@ interface Pace {
   /// @throws Stopped if the scratch cluster must stop
   void await() throws InterruptedException;
 
-  /// Unwinds the workload. It is not a failure.
+  /// Thrown to stop the workload early. It does not indicate a failure.
   final class Stopped extends RuntimeException {}
 }

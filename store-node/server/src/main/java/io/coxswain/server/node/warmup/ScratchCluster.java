@@ -76,7 +76,8 @@ public final class ScratchCluster implements Closeable {
     this.ports = Sockets.freePorts(host, 2 * SIZE);
   }
 
-  /// An address of its own keeps the cluster from taking a port that another program is about to use at 127.0.0.1.
+  /// Picks a random loopback address, so that the cluster cannot take a port that another program
+  /// is about to bind on 127.0.0.1.
   private static String randomLoopbackAddress() {
     long bits = new SystemRandomness().nextLong();
     return "127."
@@ -124,7 +125,8 @@ public final class ScratchCluster implements Closeable {
     }
   }
 
-  /// Uses another thread, because a bootstrap waits for the other members without a time limit.
+  /// Starts a member and returns a future for its readiness. The start runs on another thread so
+  /// that it can be interrupted: a bootstrap waits for the other members without a time limit.
   private Future<?> startMember(int member, boolean preregistered)
       throws IOException, InterruptedException {
     awaitTurn();

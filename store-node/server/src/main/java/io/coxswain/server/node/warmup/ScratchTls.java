@@ -36,7 +36,7 @@ final class ScratchTls {
     Instant from = now.minus(VALIDITY);
     Instant until = now.plus(VALIDITY);
     KeyedCertificate ca = Issuer.createCa("CN=warm-up CA", from, until);
-    // Connections to any loopback address come from 127.0.0.1.
+    // Include 127.0.0.1, which is the source address of connections to any loopback address.
     KeyedCertificate member =
         Issuer.issue(
             ca,

@@ -24,7 +24,7 @@ public final class SystemLoad implements Load {
 
   private static final Pattern ALLOWED_CPUS = Pattern.compile("Cpus_allowed:\\s*([0-9a-f,]+)");
 
-  /// The CPU's number, its idle time and its time in I/O wait.
+  /// Matches a line of `/proc/stat`, and captures the CPU's number, idle time and I/O wait time.
   private static final Pattern CPU_TIMES =
       Pattern.compile("\ncpu(\\d+) \\d+ \\d+ \\d+ (\\d+) (\\d+)");
 
@@ -48,7 +48,7 @@ public final class SystemLoad implements Load {
     return requests.getAsLong();
   }
 
-  /// Reserves enough heap for the real member to double its current usage.
+  /// Whether a scratch cluster would fit in the heap even if the real member doubled its usage.
   @Override
   public boolean hasSpareHeap() {
     long taken = Arrays.stream(Share.values()).mapToLong(memory::used).sum();

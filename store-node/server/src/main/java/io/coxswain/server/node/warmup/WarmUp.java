@@ -168,8 +168,8 @@ public final class WarmUp {
     }
   }
 
-  /// Returns a condition that is true until one transport has reached its request count or its
-  /// duration, both counted from this call.
+  /// Returns a condition that is true until the plan's request count or duration for one transport
+  /// is reached, both counted from this call.
   private BooleanSupplier untilDone() {
     long endNanos = clock.nanoTime() + plan.duration().toNanos();
     int goal = requests + plan.requests();
@@ -201,7 +201,8 @@ public final class WarmUp {
         workload.runRound();
       }
     } catch (Pace.Stopped _) {
-      // The compiled code stays, and the caller may start another cluster.
+      // Stopping early is harmless: the JIT-compiled code remains, and the caller may start another
+      // cluster.
     } finally {
       running.set(false);
     }

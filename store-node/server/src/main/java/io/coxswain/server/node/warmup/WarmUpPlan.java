@@ -21,10 +21,12 @@ public record WarmUpPlan(
     int requests,
     Duration duration,
     Duration timeout) {
-  /// It is writable under a read-only root file system, and an fsync there does not delay the member's own.
+  /// The location of the scratch data. `/dev/shm` is writable even with a read-only root file
+  /// system, and an fsync there does not delay the real member's fsyncs.
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
-  /// Enough for a method that runs once per write to reach the C2 threshold in `aot.options`.
+  /// The number of warm-up requests. It lets a method that runs once per write reach the C2 compile
+  /// threshold in `aot.options`.
   private static final int REQUESTS = 25_000;
 
   static WarmUpPlan of(NodeConfig config) {

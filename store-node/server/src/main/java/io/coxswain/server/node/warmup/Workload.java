@@ -58,14 +58,14 @@ final class Workload {
   private static final int LEASE_SECONDS = 60;
   private static final int CALL_SECONDS_MAX = 3;
 
-  /// Members take other branches for a request that follows a pause.
+  /// An occasional pause between requests. It exercises the code paths that an idle member takes.
   private static final Duration PAUSE = Duration.ofMillis(3);
 
   private static final ByteString VALUE = ByteString.copyFromUtf8("value ".repeat(64));
   private static final ByteString WATCHED_FROM = ByteString.copyFromUtf8("/warm-up/objects/4");
   private static final ByteString END = ByteString.copyFromUtf8("/warm-up0");
 
-  /// The errors of a leader change or a slow machine.
+  /// The status codes that a leader change or a slow machine can cause. They are ignored.
   private static final Set<Status.Code> TRANSIENT =
       Set.of(
           Status.Code.UNAVAILABLE,
@@ -192,7 +192,8 @@ final class Workload {
     }
   }
 
-  /// Opens one stream with two watchers of a range, and two for each of some keys.
+  /// Opens one watch stream with two watchers on a key range, and two on each of several single
+  /// keys.
   private void watch() {
     StreamObserver<WatchRequest> stream =
         WatchGrpc.newStub(channel(leader + steps / STEPS_PER_ROUND % 2)).watch(new Discard<>());
@@ -235,7 +236,8 @@ final class Workload {
     return awaitResponse(send(member, method, request));
   }
 
-  /// Sets a deadline on some requests only, because real clients differ in this.
+  /// Sends a request asynchronously. Only some requests get a deadline, because only some real
+  /// clients set one.
   private <Q, R> Future<R> send(int member, MethodDescriptor<Q, R> method, Q request) {
     CallOptions options =
         steps % 4 == 0
@@ -249,7 +251,7 @@ final class Workload {
     return ClientInterceptors.intercept(cluster.channel(member), headers);
   }
 
-  /// Empty after a transient error.
+  /// Waits for the response. Returns empty after a timeout or a transient error.
   private <R> Optional<R> awaitResponse(Future<R> call) throws IOException, InterruptedException {
     try {
       R response = call.get(CALL_SECONDS_MAX, TimeUnit.SECONDS);
@@ -270,7 +272,7 @@ final class Workload {
     return ByteString.copyFromUtf8("/warm-up/objects/" + Math.floorMod(n * 7919L, KEYS));
   }
 
-  /// Most values are short, because the WAL is in memory.
+  /// Builds a put. Most values are short, because the scratch WAL is on a file system in memory.
   private static PutRequest.Builder put(int n) {
     return PutRequest.newBuilder()
         .setKey(key(n))
