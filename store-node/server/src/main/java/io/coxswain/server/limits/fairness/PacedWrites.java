@@ -14,15 +14,17 @@ import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Holds back the writes of users that have used up their allowance, before they reach the [WriteScheduler]. One user's flows keep their weights.
-/// Thread-safe, and never blocks.
+/// Delays the writes of users that have used up their CPU allowance ([Pacing]), before they reach
+/// the [WriteScheduler]. Each user's delayed writes are released according to the weights of their
+/// [Flow]s. Thread-safe, and never blocks.
 public final class PacedWrites {
   private record Write(Flow flow, long cost, long sinceNanos, CompletableFuture<Void> allowed) {}
 
   private final Pacing pacing;
   private final Clock clock;
 
-  /// Changed only under the lock.
+  /// The delayed writes of each holder. The map is read without the lock, but modified only under
+  /// it.
   private final Map<Holder, WeightedQueue<Write>> queues = new ConcurrentHashMap<>();
 
   /// The content of all queues, oldest first.
@@ -33,7 +35,8 @@ public final class PacedWrites {
     this.clock = clock;
   }
 
-  /// Charges a write if it need not wait.
+  /// Charges the write to `holder` and returns true if it may proceed immediately. Otherwise the
+  /// caller must [#enqueue] it.
   public boolean tryPass(Holder holder, long cost) {
     if (pacing.mustWait(holder, Work.WRITE) || (!queues.isEmpty() && queues.containsKey(holder))) {
       return false;
@@ -42,7 +45,8 @@ public final class PacedWrites {
     return true;
   }
 
-  /// Completes, on any thread, when the write may proceed. Failing the result removes the write from its queue.
+  /// Queues a write. The returned future completes, on any thread, when the write may proceed.
+  /// Completing it exceptionally removes the write from the queue.
   public synchronized CompletableFuture<Void> enqueue(Holder holder, Flow flow, long cost) {
     Write write = new Write(flow, cost, clock.nanoTime(), new CompletableFuture<>());
     WeightedQueue<Write> queue = queues.computeIfAbsent(holder, _ -> new WeightedQueue<>());

@@ -25,11 +25,12 @@ final class ProposalWindow {
   /// A probe takes two rounds, because the first may still queue behind other members' writes.
   private static final int PROBE_ROUNDS = 2;
 
-  /// The period of probes is this many rounds, rounded down to a power of two of milliseconds, so that different periods still coincide.
+  /// The number of rounds between probes. The resulting period in milliseconds is rounded down to a
+  /// power of two, so that the probes of members with different periods still coincide.
   private static final int PERIOD_ROUNDS = 64;
 
-  /// After a round that did not fill the window, it leaves room for a burst of one write per this
-  /// much baseline latency.
+  /// Sets the minimum size after a round that did not fill the window: [#MIN] plus one write for
+  /// each such interval of baseline latency. That leaves capacity for a burst.
   private static final long BURST_NANOS_PER_WRITE = Duration.ofMillis(1).toNanos();
 
   private final Clock clock;
@@ -43,7 +44,7 @@ final class ProposalWindow {
   private long latencySumNanos;
   private int samples;
 
-  /// The most work that a write of this round found in flight.
+  /// The largest cost that was already in flight when a write of this round was proposed.
   private long mostAhead;
 
   private boolean wasFull;
@@ -70,7 +71,8 @@ final class ProposalWindow {
 
   void onApplied(long proposedNanos, long nowNanos) {
     if (proposedNanos - roundStartNanos < 0) {
-      return; // It was proposed under the previous size.
+      // Ignore a write of an earlier round, whose latency reflects the previous window size.
+      return;
     }
     latencySumNanos += nowNanos - proposedNanos;
     samples++;

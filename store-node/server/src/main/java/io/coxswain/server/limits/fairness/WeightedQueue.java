@@ -9,8 +9,10 @@ import java.util.SequencedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Start-time fair queuing. Each flow has a virtual time, which advances by cost over weight whenever it is served, and the flow with the
-/// earliest time is next. A flow that was idle starts at the current time, so it is served soon but has saved nothing up. Not thread-safe.
+/// Implements start-time fair queuing. Each flow has a virtual time, which advances by cost divided
+/// by weight when it is served. The flow with the earliest virtual time is served next. An idle
+/// flow resumes at the queue's virtual time, so it is served soon but earns no credit for being
+/// idle. Not thread-safe.
 final class WeightedQueue<T> {
   private final Comparator<FlowState> earliestFirst =
       Comparator.<FlowState>comparingDouble(state -> state.time)
@@ -19,7 +21,8 @@ final class WeightedQueue<T> {
   private final Map<Flow, FlowState> flows = new HashMap<>();
   private final NavigableSet<FlowState> backlogged = new TreeSet<>(earliestFirst);
 
-  /// Flows without requests, which are remembered until the current time has reached theirs.
+  /// Flows without waiting requests. Each is kept until the queue's virtual time has caught up with
+  /// its own.
   private final NavigableSet<FlowState> idle = new TreeSet<>(earliestFirst);
 
   private double now;
@@ -45,7 +48,8 @@ final class WeightedQueue<T> {
     state.costs.put(request, cost);
   }
 
-  /// Charges a request that skips the queue, if its flow has nothing waiting and has not used more than its share.
+  /// Returns true and charges the flow if a request may skip the queue. It may if the flow has
+  /// nothing waiting and has not used more than its share.
   boolean tryBypass(Flow flow, long cost) {
     if (flows.containsKey(flow)) {
       return false;

@@ -14,7 +14,8 @@ public final class WriteCost {
 
   private static final long KEY_OPERATION = REQUEST / 4;
 
-  /// A range can hold any number of keys, so at the smallest window such requests run one at a time.
+  /// The cost of an operation on a key range, which can hold any number of keys. It equals the
+  /// smallest proposal window, at which such requests therefore run one at a time.
   private static final long RANGE_OPERATION = ProposalWindow.MIN;
 
   private static final long REQUEST_NANOS = 200_000;
@@ -22,7 +23,8 @@ public final class WriteCost {
 
   private WriteCost() {}
 
-  /// The CPU time that a write of this cost is assumed to take. It is spread over threads and members, so it cannot be measured.
+  /// Estimates the CPU time of a write of this cost. The real time cannot be measured, because it
+  /// is spread over threads and members.
   static long nanos(long cost) {
     return REQUEST_NANOS + (cost - REQUEST) * NANOS_PER_BYTE;
   }

@@ -20,7 +20,8 @@ public final class WriteScheduler {
   /// etcd's Go client does not retry `too many requests`, so a write waits this long before it is rejected.
   static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-  /// Three members at this window stay below the 5000 unapplied entries at which a member rejects every write.
+  /// The largest proposal window. Three members with full windows stay below 5000 unapplied
+  /// entries, at which a member rejects every write.
   private static final long WINDOW_MAX = 1536 * WriteCost.REQUEST;
 
   private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
@@ -35,8 +36,9 @@ public final class WriteScheduler {
 
   private final AtomicLong inFlight = new AtomicLong();
 
-  /// While false, writes enter and leave the fixed window without the lock. To avoid a lost wakeup,
-  /// it is set before a write checks for capacity, and read after a write frees capacity.
+  /// Whether writes may be queued. While it is false, writes enter and leave the fixed window
+  /// without the lock. To avoid a lost wakeup, it is set before a write checks for capacity, and
+  /// read after a write frees capacity.
   private volatile boolean contended;
 
   /// The cost of the writes in flight that bypassed the window. Bypassing saves a quiet flow from
@@ -53,7 +55,8 @@ public final class WriteScheduler {
     ENDED
   }
 
-  /// @param adaptive whether the window follows the latency, which costs throughput. Otherwise it has its largest size.
+  /// @param adaptive whether the proposal window adapts to write latency, which costs throughput;
+  ///     otherwise the window is fixed at its maximum
   public WriteScheduler(Clock clock, BooleanSupplier adaptive) {
     this.clock = clock;
     this.adaptive = adaptive;
@@ -61,7 +64,7 @@ public final class WriteScheduler {
     this.window = new ProposalWindow(WINDOW_MAX, clock);
   }
 
-  /// One write's place in the queue, and then in the window.
+  /// Tracks one write while it waits in the queue and while it occupies the proposal window.
   public final class Ticket {
     private final long cost;
     private CompletableFuture<Void> admitted = AT_ONCE;
@@ -72,19 +75,24 @@ public final class WriteScheduler {
       this.cost = cost;
     }
 
-    /// Completes, on any thread, when the write may be proposed. [#release] must follow, unless it fails.
+    /// Returns a future that completes, on any thread, when the write may be proposed. Unless the
+    /// future fails, the caller must later call [#release].
     public CompletableFuture<Void> admitted() {
       return admitted;
     }
 
-    /// Leaves the queue. A write that was admitted keeps its place, because it is applied whether or not its client waits.
+    /// Cancels the write if it is still queued. An admitted write stays in the window, because it
+    /// is applied whether or not its client waits.
     public void cancel() {
       if (leaveQueue(this)) {
         admitted.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
       }
     }
 
-    /// @param applied whether the write has succeeded. A failure may be immediate or a timeout, so it says nothing about the latency.
+    /// Frees the write's capacity in the window, and admits waiting writes.
+    ///
+    /// @param applied whether the write succeeded. A failure may be immediate or a timeout, so its
+    ///     latency is not sampled.
     public void release(boolean applied) {
       if (state == State.IN_FIXED_WINDOW && !contended) {
         state = State.ENDED;
@@ -146,7 +154,8 @@ public final class WriteScheduler {
       long earliest = clock.nanoTime() - WAIT_MAX.toNanos();
       late = waiting.keySet().stream().takeWhile(each -> each.sinceNanos - earliest <= 0).toList();
       late.forEach(this::leaveQueue);
-      // A cluster that applies nothing is unavailable, not overloaded.
+      // Report TIMEOUT if no write was applied during the wait: the cluster is then unavailable,
+      // not overloaded.
       error = lastAppliedNanos - earliest > 0 ? WireError.TOO_MANY_REQUESTS : WireError.TIMEOUT;
     }
     late.forEach(each -> each.admitted.completeExceptionally(new RequestFailed(error)));

@@ -17,7 +17,8 @@ public final class FairPool {
   /// The total of the holdings, for readers without the lock.
   private volatile long used;
 
-  /// @param capacity may change. A pool above its capacity does not grow.
+  /// @param capacity supplies the capacity, which may change; no net growth is allowed while usage
+  ///     exceeds it
   public FairPool(LongSupplier capacity) {
     this.capacity = capacity;
   }

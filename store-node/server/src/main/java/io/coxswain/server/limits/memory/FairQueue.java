@@ -18,7 +18,7 @@ public final class FairQueue<T> {
     holderQueues.computeIfAbsent(holder, _ -> new LinkedHashSet<>()).add(item);
   }
 
-  /// Removes an item, if present. Its holder keeps its turn.
+  /// Removes an item, if present, without changing its holder's position in the round-robin order.
   public void remove(Holder holder, T item) {
     SequencedSet<T> queue = holderQueues.get(holder);
     if (queue != null && queue.remove(item) && queue.isEmpty()) {

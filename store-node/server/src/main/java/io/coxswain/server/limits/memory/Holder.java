@@ -2,13 +2,14 @@ package io.coxswain.server.limits.memory;
 
 /// The user, connection or host to which a pool charges a resource.
 public record Holder(Kind kind, String name) {
-  /// All clients without valid credentials while authentication is enabled. They have one share, because more connections cost them nothing.
+  /// All clients without valid credentials while authentication is enabled. They form one holder,
+  /// so that a client cannot enlarge its share by opening more connections.
   public static final Holder ANONYMOUS = new Holder(Kind.ANONYMOUS, "");
 
   /// Callers inside the process that act for no client.
   public static final Holder INTERNAL = new Holder(Kind.INTERNAL, "");
 
-  /// Keeps the name of a user apart from that of a connection or a host.
+  /// The type of holder. It distinguishes a user from a connection or host of the same name.
   public enum Kind {
     USER,
     CONNECTION,

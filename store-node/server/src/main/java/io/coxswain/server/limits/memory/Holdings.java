@@ -16,7 +16,8 @@ public final class Holdings<T> {
   private final Map<Holder, Account<T>> accounts = new HashMap<>();
   private final TreeSet<Account<T>> bySize = new TreeSet<>(Holdings::compare);
 
-  /// How many more changes keep `bySize` up to date. At 0 it is empty.
+  /// The number of further changes for which `bySize` is maintained. When it reaches 0, `bySize` is
+  /// cleared until the next query.
   private int sortedChangesLeft;
 
   private long accountsOpened;

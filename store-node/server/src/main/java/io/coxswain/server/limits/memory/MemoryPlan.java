@@ -20,7 +20,8 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// The JVM's memory for code, class metadata and thread stacks.
   private static final long JVM_MIB = 150;
 
-  /// From 32 GiB on, the JVM doubles the size of references and cannot use the AOT cache. This heap holds about 100 million keys.
+  /// Caps the heap below 32 GiB, at which the JVM loses compressed references and cannot use the
+  /// AOT cache. A heap of this size holds about 100 million keys.
   private static final long HEAP_MIB_MAX = 31 << 10;
 
   /// G1's region size (`-XX:G1HeapRegionSize`). The default grows with the heap, which can leave

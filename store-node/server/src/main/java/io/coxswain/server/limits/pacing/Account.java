@@ -11,17 +11,18 @@ final class Account {
   /// An account is active for this long after its last work. That covers a client that renews a Kubernetes Lease every 10 s.
   private static final long ACTIVE_NANOS = 15_000_000_000L;
 
-  /// An account is heavy for this long after it last had to wait.
+  /// How long an account stays classified as a heavy CPU user after it was last marked or
+  /// throttled.
   private static final long HEAVY_NANOS = 2_000_000_000L;
 
-  /// Bounds the wait after one long task.
+  /// The largest deficit of a token bucket. It bounds how long one long task delays later work.
   private static final long DEBT_NANOS_MAX = 100_000_000;
 
   private static final class Bucket {
     private long balanceNanos;
     private long roundNanos;
 
-    // Both are shares of one CPU.
+    // The refill rate and the last round's usage, both as fractions of one CPU.
     private double allowance;
     private double lastRound;
   }
@@ -79,7 +80,10 @@ final class Account {
     heavyForNanos = HEAVY_NANOS;
   }
 
-  /// @param perWeight the allowance for each kind of work, as a share of one CPU
+  /// Starts pacing this account, or updates its allowances.
+  ///
+  /// @param perWeight the allowance per unit of weight for each kind of work, as a fraction of one
+  ///     CPU
   void pace(Map<Work, Double> perWeight) {
     perWeight.forEach((work, share) -> {
       bucket(work).allowance = share * weight;
@@ -105,7 +109,8 @@ final class Account {
     return waits;
   }
 
-  /// Counts work that cannot be deferred.
+  /// Adds CPU time to the account's load without consuming tokens, for work that cannot be
+  /// deferred.
   void addLoad(long nanos) {
     roundNanos += nanos;
     idleNanos = 0;

@@ -4,7 +4,8 @@ package io.coxswain.server.limits.pacing;
 /// the member's scheduling delay is above the target, and otherwise rises until it limits nothing.
 /// Not thread-safe.
 final class DutyCycle {
-  /// The delay may have another cause, such as a busy host, so paced work never stops.
+  /// The smallest duty cycle. It is above zero because the scheduling delay may have another cause,
+  /// such as a busy host.
   static final double MIN = 0.01;
 
   private static final double MAX = 64;
@@ -16,8 +17,8 @@ final class DutyCycle {
   /// A round's smallest delay, up to this limit, is attributed to timer resolution and subtracted.
   private static final long RESOLUTION_NANOS_MAX = 1_000_000;
 
-  /// Growth continues until a round misses the target, so it must be slow to keep such rounds rare.
-  /// The share doubles in about 35 rounds.
+  /// The growth factor per round, which doubles the duty cycle in about 35 rounds. Growth continues
+  /// until a round misses the delay target, so it must be slow to keep such rounds rare.
   private static final double GROWTH = 1.02;
 
   private static final double STRONGEST_CUT = 0.25;
@@ -38,9 +39,11 @@ final class DutyCycle {
     samples++;
   }
 
-  /// Ends a round of at least one sample.
+  /// Ends a round and adjusts the duty cycle to its mean scheduling delay. The round must have at
+  /// least one sample.
   ///
-  /// @param used the largest share that a paced user took. A cut starts from there, because an unused allowance has no effect.
+  /// @param used the largest CPU fraction that a paced user consumed. A reduction starts from this
+  ///     value, because removing unused allowance has no effect.
   void adapt(double used) {
     double delay = (double) delaySumNanos / samples - resolutionNanos;
     double next =
@@ -50,7 +53,7 @@ final class DutyCycle {
     startRound(Math.clamp(next, MIN, MAX));
   }
 
-  /// Ends a round in which nobody was paced.
+  /// Lifts the limit after a round in which no user was paced.
   void reset() {
     startRound(MAX);
   }

@@ -15,16 +15,19 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Limits heavy users to the [DutyCycle] for as long as a quiet tenant is active. Thread-safe.
+/// Limits the CPU time of heavy users to the [DutyCycle] while a quiet tenant, meaning one that is
+/// not heavy itself, is active. Thread-safe.
 ///
-/// The users of an enforced tenant share an account. Every other user has its own, and anonymous clients have one together. Only a tenant counts
-/// as quiet, so the operator's polling slows nobody down.
+/// The users of an enforced tenant share an account. Every other user has its own, and all
+/// anonymous clients share one. Only tenants are protected, so the operator's polling never causes
+/// pacing.
 public final class Pacer implements Pacing {
   private static final long SAMPLE_NANOS = 5_000_000;
   private static final long ROUND_NANOS = 100_000_000;
   private static final long DISABLED_NANOS = 1_000_000_000;
 
-  /// A heavy account takes at least this share of one CPU, and [#HEAVY_RATIO] times as much per weight as some tenant.
+  /// An account is heavy if it uses more than this fraction of one CPU, and its load per weight is
+  /// over [#HEAVY_RATIO] times that of the lightest quiet tenant.
   private static final double HEAVY_LOAD = 0.06;
 
   private static final double HEAVY_RATIO = 3;
@@ -41,7 +44,7 @@ public final class Pacer implements Pacing {
   private volatile boolean shared;
   private volatile boolean pacing;
 
-  /// By tenant name or by holder.
+  /// The accounts, keyed by tenant name, or by [Holder] for clients outside an enforced tenant.
   private final Map<Object, Account> accounts = new HashMap<>();
 
   private final DutyCycle duty = new DutyCycle();
@@ -85,7 +88,8 @@ public final class Pacer implements Pacing {
 
   @Override
   public void run(Holder holder, Work work, Runnable task) {
-    boolean timed = shared; // Reading the CPU time is a system call.
+    // Measure only if the member is shared, because reading the CPU time is a system call.
+    boolean timed = shared;
     long start = timed ? clock.threadCpuNanos() : 0;
     task.run();
     charge(holder, work, timed ? clock.threadCpuNanos() - start : 0);
@@ -134,7 +138,7 @@ public final class Pacer implements Pacing {
   private void markHeavyAccounts() {
     double lightest = Double.POSITIVE_INFINITY;
     for (Account account : accounts.values()) {
-      // The load of a paced tenant is low because it is paced.
+      // Skip heavy tenants, whose load may be low only because they are throttled.
       if (account.isTenant() && !account.isHeavy()) {
         lightest = Math.min(lightest, account.loadPerWeight());
       }

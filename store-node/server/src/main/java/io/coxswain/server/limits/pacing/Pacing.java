@@ -4,7 +4,8 @@ import io.coxswain.server.limits.memory.Holder;
 
 /// Meters each holder's work and decides when it must be deferred. Thread-safe and non-blocking.
 public interface Pacing {
-  /// How often deferred work checks [#mustWait] again. Work that gathers for this long runs in efficient batches.
+  /// How often deferred work checks [#mustWait] again. The interval is long enough for the work to
+  /// accumulate into efficient batches.
   long RETRY_NANOS = 20_000_000;
 
   /// How often deferred writes are released. Each batch costs all members a round of messages and an fsync, however few writes it has.

@@ -12,7 +12,8 @@ import java.util.function.ObjLongConsumer;
 public final class TenantMeters {
   private final Map<Series, Long> exceeded = new ConcurrentHashMap<>();
 
-  /// By user, so that a new tenant is charged for the watchers that are already open.
+  /// The number of open watchers per user. It is not kept per tenant, so that a new tenant is
+  /// charged for watchers that are already open.
   private final Map<String, Long> watchers = new ConcurrentHashMap<>();
 
   private final Map<String, Long> writes = new ConcurrentHashMap<>();
@@ -49,7 +50,8 @@ public final class TenantMeters {
         new Series(tenant.getName(), excess.resource(), tenant.getMode()), 1L, Long::sum);
   }
 
-  /// An amount in use, together with the counts of requests that exceeded its limit.
+  /// Builds a resource's usage report from `used` and the counts of requests that exceeded its
+  /// limit.
   public TenantUsage usage(Tenant tenant, TenantResource resource, long used) {
     return TenantUsage.newBuilder()
         .setUsed(used)

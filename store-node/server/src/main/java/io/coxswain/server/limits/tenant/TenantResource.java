@@ -10,7 +10,8 @@ public enum TenantResource {
   KEYS,
   LEASES,
   WATCHERS,
-  /// Bytes in the key index. The member's memory bounds them, not a limit of the tenant.
+  /// The tenant's bytes in the key index. There is no configurable limit; the member's memory
+  /// bounds them.
   KEY_MEMORY;
 
   /// Returns the tenant's limit for this resource, or 0 if it has none.

@@ -38,7 +38,7 @@ public final class Tenants {
       tenant.getUsersList().forEach(user -> byUser.put(user, tenant));
       tenant.getPrefixesList().forEach(prefix -> owners.put(prefix, tenant));
     }
-    // In this order, every prefix is added after its ancestors.
+    // The map is sorted bytewise, so every prefix is added after its ancestors.
     owners.forEach((bytes, owner) -> {
       List<Tenant> covering =
           Stream.concat(Stream.of(owner), covering(bytes).stream()).distinct().toList();
@@ -66,7 +66,7 @@ public final class Tenants {
     return anyEnforced;
   }
 
-  /// Sorted by name.
+  /// Returns all tenants, sorted by name.
   public Collection<Tenant> all() {
     return Collections.unmodifiableCollection(byName.values());
   }
@@ -85,7 +85,9 @@ public final class Tenants {
     return longest == null ? List.of() : longest.tenants();
   }
 
-  /// The tenant whose weight a request is scheduled with. A caller cannot use the share of another user's tenant by naming its keys.
+  /// Returns the tenant whose weight schedules a request. That is the key's innermost tenant if it
+  /// has no users, and otherwise the caller's tenant. A caller therefore cannot use another user's
+  /// share by naming that tenant's keys.
   ///
   /// @param user empty without authentication
   /// @param firstKey empty if the request has no key
@@ -96,8 +98,8 @@ public final class Tenants {
         : ofUser(user);
   }
 
-  /// Walks up the ancestors of the key's floor entry. That suffices because every registered prefix
-  /// of the key is also a prefix of that entry.
+  /// Finds the longest registered prefix of `key` by walking up the ancestors of its floor entry.
+  /// That suffices because every registered prefix of the key is also a prefix of that entry.
   private @Nullable Prefix longestPrefixOf(ByteString key) {
     Map.Entry<ByteString, Prefix> floor = prefixes.floorEntry(key);
     Prefix candidate = floor == null ? null : floor.getValue();

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Counts calls and watchers by client, method and key prefix. To bound the rows, new prefixes are
-/// merged above a first limit, and new clients above a second. Thread-safe.
+/// Counts calls and watchers by client, method and key prefix. To bound memory, new rows omit the
+/// prefix beyond [#ROWS_WITH_PREFIX_MAX] rows, and also the client beyond [#ROWS_WITH_CLIENT_MAX].
+/// Thread-safe.
 public final class TrafficSample {
   static final int ROWS_WITH_PREFIX_MAX = 1500;
 
-  /// Leaves space for each method's catch-all row.
+  /// Beyond this many rows, new clients are counted in one catch-all row per method. The value
+  /// leaves space for those rows.
   static final int ROWS_WITH_CLIENT_MAX = 1900;
 
   private final Prefixes prefixes;
