@@ -8,8 +8,9 @@ import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Family;
 import java.io.IOException;
 
-/// The record that the operators of several sites share, in the `META` family under `coordination`. It describes this cluster's
-/// members, so neither a snapshot file nor a standby gets it.
+/// Stores the coordination record that the operators of several sites share, in the `META` family
+/// under `coordination`. The record describes this cluster's members, so it is not copied to
+/// snapshot files or to a standby.
 final class CoordinationStore {
   private static final byte[] KEY = "coordination".getBytes(US_ASCII);
 
@@ -27,12 +28,13 @@ final class CoordinationStore {
             : CoordinationRecord.parseFrom(stored));
   }
 
-  /// Thread-safe.
+  /// Returns the last applied record. Thread-safe.
   CoordinationRecord current() {
     return current;
   }
 
-  /// Stores `next` if it has the next version. Otherwise the response has version 0.
+  /// Stores `next` if its version is the current version plus 1. Otherwise nothing is stored, and
+  /// the response has version 0.
   UpdateCoordinationResponse update(CoordinationRecord next, StateStore.Batch batch) {
     if (next.getVersion() != current.getVersion() + 1) {
       return UpdateCoordinationResponse.getDefaultInstance();

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// cannot undo them. Only the last write of a key is kept, so rewriting a large record takes no
 /// more memory.
 final class DeferredWrites implements Batch {
-  /// @param end null for a single key
+  /// The key or key range of a write.
+  ///
+  /// @param end the exclusive end of the range; null for a single key
   private record Target(Family family, ByteString key, @Nullable ByteString end) {}
 
   /// The buffered writes, ordered by the last write to each target. A null value is a deletion.
@@ -33,7 +35,7 @@ final class DeferredWrites implements Batch {
     writes.putLast(new Target(family, wrap(from), wrap(to)), null);
   }
 
-  /// Adds all writes to another batch, and forgets them.
+  /// Moves the buffered writes to `batch`, leaving this buffer empty.
   void moveTo(Batch batch) {
     writes.forEach((target, value) -> {
       byte[] key = target.key().toByteArray();

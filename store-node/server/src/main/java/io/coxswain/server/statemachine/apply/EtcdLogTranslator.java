@@ -28,12 +28,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Rewrites entries of etcd's Raft log so that they have etcd's effect on our state machine.
+/// Rewrites entries of etcd's Raft log so that they have the same effect in Coxswain as in etcd.
 ///
-/// Each member translates its own log. The result for an entry depends only on the entries before it and on flags that all members share.
-/// So members agree on it, wherever their translation begins. Source: etcd `server/etcdserver/apply`.
+/// Each member translates its own log. An entry's translation depends only on earlier entries and
+/// on flags that all members share, so members agree on it even if they start at different indexes.
+/// Source: etcd `server/etcdserver/apply`.
 public final class EtcdLogTranslator {
-  /// Fields of a request to the v2 store, through which etcd 3.5 publishes its members.
+  /// Protobuf field numbers of a v2 store request. etcd 3.5 publishes member attributes with such
+  /// requests.
   private static final int V2_METHOD = 2;
 
   private static final int V2_PATH = 3;
@@ -89,7 +91,8 @@ public final class EtcdLogTranslator {
     this.rules = new AccessRules(auth, _ -> Collections.emptyNavigableSet());
   }
 
-  /// Converts a lease from etcd's database to the form that applying its translated entries gives.
+  /// Converts a lease from etcd's database, with the same result as replaying its translated log
+  /// entries: the TTL is raised to the minimum, and the checkpoint is dropped.
   public static Lease translate(Lease lease) {
     return lease.toBuilder()
         .setTTL(Math.max(lease.getTTL(), LeaseCommands.defaultTtlSecondsMin()))
@@ -140,7 +143,7 @@ public final class EtcdLogTranslator {
         ((InternalRaftRequest) UnknownFields.drop(request)).toBuilder();
     switch (decoded.command()) {
       case Command.Put _, Command.DeleteRange _, Command.Txn _ -> {}
-      // etcd authorizes these before it proposes them, if at all.
+      // Skip authorization: etcd does not authorize these requests when it applies them.
       case Command.Compact _, Command.Alarm _, Command.PublishMember _ ->
           known.setHeader(UNCHECKED);
       case Command.GrantLease(var grant) ->
@@ -183,7 +186,7 @@ public final class EtcdLogTranslator {
       rules.requireRoot(caller);
       var _ = auth.apply(change, index, discarded);
     } catch (RequestFailed _) {
-      // The state machine will reject it too.
+      // Ignore the failure: the state machine rejects this change too when it applies the entry.
     }
   }
 

@@ -33,9 +33,9 @@ final class ForeignRequests {
     }
   }
 
-  /// Whether a command can delete any number of keys. Such a command needs an entry of its own:
-  /// members of release 0.3 put all earlier writes of the entry into its first chunk, and would
-  /// apply them twice after a crash.
+  /// Whether a command can delete an unbounded number of keys. Such a command must be alone in its
+  /// log entry. Members of release 0.3 store the entry's earlier writes with the first chunk of the
+  /// deletion, and would apply those writes twice after a crash.
   static boolean mayDeleteMany(Command command) {
     return switch (command) {
       case Command.RevokeLease _ -> true;

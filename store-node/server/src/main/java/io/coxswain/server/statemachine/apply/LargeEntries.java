@@ -15,7 +15,7 @@ public interface LargeEntries {
         public void finished() {}
       };
 
-  /// May be called more than once for an entry.
+  /// Reports that a large entry is being applied. The same entry may be reported more than once.
   void started(Entry entry);
 
   /// Called after every group, whether or not it had a large entry.

@@ -11,11 +11,11 @@ import io.coxswain.raft.Timing;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 
-/// The commands on leases. Source: etcd `server/lease/lessor.go`.
+/// Applies lease grants, revocations and checkpoints. Source: etcd `server/lease/lessor.go`.
 final class LeaseCommands {
 
-  /// The election timeout that sets the minimum TTL until the cluster has replicated a timing. It
-  /// is etcd's default, because the flag can differ between members.
+  /// The election timeout from which the minimum TTL is derived until the cluster has replicated
+  /// its timeouts. etcd's default is used because `--election-timeout` can differ between members.
   private static final long DEFAULT_ELECTION_NANOS = 1_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;

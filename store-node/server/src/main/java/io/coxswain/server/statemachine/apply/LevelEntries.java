@@ -8,14 +8,16 @@ import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.RequestKind;
 
-/// The Raft log entries that raise the feature level or start a new incarnation.
+/// Builds and applies the Raft log entries that raise the cluster's feature level or set its
+/// incarnation ID.
 public final class LevelEntries {
   /// The lowest level at which a quorum recovery starts a new incarnation.
   public static final FeatureLevel RECOVERY_LEVEL = FeatureLevel.THREE;
 
   private LevelEntries() {}
 
-  /// The entry with which a quorum recovery starts a new incarnation. No client waits for it.
+  /// Returns the payload of the entry that gives the cluster a new incarnation ID after a quorum
+  /// recovery. No client waits for this entry.
   public static Payload recoveryPayload(long incarnation) {
     FeatureLevelChange change =
         FeatureLevelChange.newBuilder()

@@ -55,9 +55,10 @@ public final class ReplayStarts {
     }
   }
 
-  /// The feature level of the cluster that a snapshot is from.
+  /// Returns the feature level of the cluster from which the snapshot was taken.
   ///
-  /// @throws io.coxswain.server.base.fault.StoreFault `FORMAT_TOO_NEW` if this version does not support it
+  /// @throws io.coxswain.server.base.fault.StoreFault `FORMAT_TOO_NEW` if this version does not
+  ///     support that level
   public static FeatureLevel levelOf(ReplayStart start) {
     return FeatureLevel.require(start.getFeatureLevel(), "The snapshot");
   }

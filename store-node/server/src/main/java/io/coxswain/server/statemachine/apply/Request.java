@@ -92,7 +92,7 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
     return message.getHeader().getCoxswainMemberId();
   }
 
-  /// A request without a header has its ID in a top-level field.
+  /// Returns the request ID from the header, or from the top-level field if there is no header.
   private static long requestIdOf(InternalRaftRequest message) {
     return message.hasHeader() ? message.getHeader().getID() : message.getID();
   }

@@ -59,8 +59,9 @@ final class TenantCommands {
             new TenantDemand(accounts.space(), plan.operations().toList()).exceededLimits(), group);
   }
 
-  /// Whether an exceeded limit is enforced. Only the member whose client waits updates the metric,
-  /// so a request is counted once per cluster and not again after a restart.
+  /// Returns whether any of the exceeded limits is enforced, and counts them in the metrics. Only
+  /// the member whose client waits counts them, so a request is counted once per cluster and not
+  /// again after a restart.
   private boolean rejects(List<TenantExcess> excesses, Group group) {
     if (group.isAwaited()) {
       excesses.forEach(meters::countExceeded);

@@ -50,7 +50,7 @@ import java.util.function.LongFunction;
 ///
 /// Source: etcd `server/etcdserver/apply/auth.go`, `server/auth/store.go`.
 public final class AccessRules {
-  /// The estimated time to find a key among the permissions, and the next key in its lease.
+  /// The estimated time for one lookup in a user's permissions plus one in a lease's keys.
   private static final long LOOKUP_NANOS = 2_000;
 
   private static final long LOOKUP_NANOS_PER_BYTE = 10;
@@ -59,7 +59,8 @@ public final class AccessRules {
   private final LongFunction<NavigableSet<ByteString>> keysOfLease;
   private final long txnNanosMax;
 
-  /// Rules for applying the log. They have no cost limit, because members of every version must reach the same result.
+  /// Creates the rules for applying log entries. They do not limit the cost of authorization,
+  /// because members of every version must reach the same result.
   public AccessRules(AuthReads auth, LongFunction<NavigableSet<ByteString>> keysOfLease) {
     this(auth, keysOfLease, Long.MAX_VALUE);
   }
@@ -179,7 +180,8 @@ public final class AccessRules {
     checkLease(caller, lease, Permissions::writable);
   }
 
-  /// Checks each lease once, however many puts name it.
+  /// Requires write permission on the keys of every lease that the transaction's puts use. Each
+  /// lease is checked once. Returns the estimated cost in nanoseconds.
   private long requireLeasesWritable(Caller caller, TxnRequest txn) {
     Set<Long> leases = new LinkedHashSet<>();
     collectLeases(txn, leases);

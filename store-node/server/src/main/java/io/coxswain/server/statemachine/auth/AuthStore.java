@@ -236,7 +236,7 @@ public final class AuthStore implements AuthReads {
     return AuthUserChangePasswordResponse.getDefaultInstance();
   }
 
-  /// The role `root` can be granted even if it was never created.
+  /// Grants a role to a user. The role `root` can be granted even if it was never created.
   private AuthUserGrantRoleResponse grant(
       AuthUserGrantRoleRequest request, StateStore.Batch batch) {
     User user = requireUser(request.getUserBytes());

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs bcrypt for one call at a time, round-robin across client addresses and across the
 /// connections of each address. When the queue is full, it picks the address and then the
-/// connection with the most queued calls, and rejects its newest call. Thread-safe.
+/// connection with the most queued calls, and rejects that connection's newest call. Thread-safe.
 ///
-/// Only a connection that has sent a wrong password is paced, because all clients are anonymous
-/// until they have logged in.
+/// Pacing delays only connections that have sent a wrong password. It cannot select them by user,
+/// because all clients are anonymous until they have logged in.
 final class HashQueue {
   /// The queue limit is high because etcd's client logs in for each watch, and abandons a watch
   /// whose login is rejected.
@@ -79,14 +79,17 @@ final class HashQueue {
     }
   }
 
-  /// @param executor is given one task at a time
+  /// @param executor runs the jobs, which this queue submits one at a time
   HashQueue(Executor executor, Pacing pacing) {
     this.pacing = pacing;
     this.executor = executor;
   }
 
-  /// @param cached looked up just before hashing; after a hit, the connection keeps its turn
-  /// @param hashing returns `false` for a wrong password
+  /// Queues a bcrypt job.
+  ///
+  /// @param cached looks up a cached result just before hashing. A cache hit does not use up the
+  ///     connection's round-robin turn
+  /// @param hashing runs bcrypt, and returns `false` for a wrong password
   /// @return a future that fails if the call is cancelled or rejected
   <T> CompletableFuture<T> submit(
       PasswordCall call, Supplier<Optional<T>> cached, Supplier<T> hashing) {
@@ -137,7 +140,7 @@ final class HashQueue {
     return wasIdle;
   }
 
-  /// Breaks ties in favour of the last element, which would be served last.
+  /// Returns the largest element. In a tie it returns the last one, which would be served last.
   private static <T> T largest(Collection<T> holders, ToIntFunction<T> size) {
     T largest = holders.iterator().next();
     int sizeMax = 0;

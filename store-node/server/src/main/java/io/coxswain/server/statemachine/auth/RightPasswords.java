@@ -11,9 +11,9 @@ import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Caches recently verified passwords, as HMACs under a key that never leaves this process. bcrypt
-/// is deliberately slow, and clients log in again for each watch, all at once after a restart.
-/// Thread-safe.
+/// Caches recently verified passwords, as HMACs under a key that never leaves this process. The
+/// cache is needed because bcrypt is slow and clients log in for each watch, which causes a burst
+/// of logins after a restart. Thread-safe.
 final class RightPasswords {
   private static final int COUNT_MAX = 10_000;
   private static final String ALGORITHM = "HmacSHA256";

@@ -30,8 +30,8 @@ public final class SimpleTokenProvider implements TokenProvider {
     this.ttlNanos = ttl.toNanos();
   }
 
-  /// Reads the auth revision before the token. If a concurrent change invalidates the token, the
-  /// caller then has the stale revision.
+  /// Returns the caller that a token identifies. The auth revision is read before the token is
+  /// looked up, so if a concurrent change invalidates the token, the caller has a stale revision.
   @Override
   public Caller callerOf(String token, AuthReads auth) {
     long revision = auth.revision();

@@ -31,7 +31,8 @@ public final class Faults {
     return sanitize(statusOf(Causes.unwrap(failure)));
   }
 
-  /// The status with its description as one bounded line, because a description may quote the request.
+  /// Returns the status with its description reduced to one line of limited length, because a
+  /// description may quote the client's request.
   public static Status sanitize(Status status) {
     String text = status.getDescription();
     return text == null

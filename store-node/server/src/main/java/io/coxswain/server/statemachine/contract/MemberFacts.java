@@ -42,14 +42,14 @@ public interface MemberFacts {
 
   long appliedIndex();
 
-  /// Alarms that are raised, from replicated state.
+  /// Returns the active alarms in the replicated state.
   List<AlarmMember> alarms();
 
   /// Completes once this member has applied all entries that were committed when it started. Until
   /// then, local reads are stale.
   CompletableFuture<Void> caughtUp();
 
-  /// Bytes of the state on disk; more than 0.
+  /// Returns the size of the state store on disk, which is always positive.
   long dbSizeBytes();
 
   /// Logical bytes in use.

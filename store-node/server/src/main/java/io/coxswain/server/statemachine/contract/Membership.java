@@ -42,7 +42,7 @@ public interface Membership {
     }
   }
 
-  /// The list and the log index of the last change to it.
+  /// The member list, with the log index of its last change.
   record Snapshot(List<Member> members, long membershipIndex) {
     public Snapshot {
       members = List.copyOf(members);

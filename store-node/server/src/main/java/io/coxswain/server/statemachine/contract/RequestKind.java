@@ -47,7 +47,7 @@ public enum RequestKind {
     this.fieldNumber = fieldNumber;
   }
 
-  /// The lowest feature level whose members can apply it.
+  /// Returns the lowest feature level at which members can apply this kind of request.
   public FeatureLevel level() {
     return switch (this) {
       case FEATURE_LEVEL, TENANT, STANDBY, COORDINATION -> FeatureLevel.TWO;

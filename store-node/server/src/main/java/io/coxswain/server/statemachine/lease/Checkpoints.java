@@ -41,9 +41,9 @@ final class Checkpoints {
   private final Clock clock;
   private final boolean enabled;
 
-  /// The leases that may have a checkpoint, proposed by this leader or an earlier one, that is not
-  /// being cleared. They are keyed by ID, because an in-flight checkpoint also applies to a later
-  /// lease with the same ID.
+  /// The leases that may have a checkpoint from this leader or an earlier one. A lease is removed
+  /// when clearing its checkpoint is proposed. The map is keyed by ID, because an in-flight
+  /// checkpoint also applies to a later lease with the same ID.
   private final Map<Long, Lease> marked = new HashMap<>();
 
   private long termStartNanos;
@@ -70,7 +70,9 @@ final class Checkpoints {
     return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
   }
 
-  /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if that is unknown
+  /// Starts checkpointing when this member becomes leader.
+  ///
+  /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
   void promote(long recentTermNanos) {
     leaseStore.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::mark);
     this.recentTermNanos = recentTermNanos;
@@ -102,7 +104,7 @@ final class Checkpoints {
         && (now - termStartNanos) / STABLE_TERMS < recentTermNanos;
   }
 
-  /// Proposes checkpoints if a round is due. One that gets lost is proposed again in the next round.
+  /// Proposes checkpoints if a round is due. A lost checkpoint is proposed again in the next round.
   ///
   /// @param tracked the leases whose deadlines this leader has set
   void proposeDue(long term, Collection<Lease> tracked) {
@@ -150,7 +152,8 @@ final class Checkpoints {
         : authority.applyCheckpoints(cleared);
   }
 
-  /// Marks leases again after [#clear] has failed, because a checkpoint may still be in flight.
+  /// Records that these leases may still have a checkpoint, applied or in flight, because [#clear]
+  /// has failed.
   void markUncleared(Collection<Lease> uncleared) {
     if (enabled || recentTermNanos != Long.MAX_VALUE) {
       uncleared.forEach(this::mark);

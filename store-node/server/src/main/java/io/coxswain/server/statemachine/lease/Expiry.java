@@ -26,15 +26,17 @@ import org.jspecify.annotations.Nullable;
 /// A priority queue holds one scheduled check per lease. A renewal updates only the lease's
 /// deadline, not the queue. A check that finds a later deadline is rescheduled.
 final class Expiry {
-  /// The limit on leases plus attached keys in revocations that are proposed but not applied,
-  /// because client requests queue behind them. A single large lease can exceed it.
+  /// Limits the revocations that are proposed but not yet applied, because client requests queue
+  /// behind them. Each lease and each attached key counts as 1. A single large lease can exceed the
+  /// limit.
   static final int IN_FLIGHT_MAX = 1000;
 
   /// Replaces [#IN_FLIGHT_MAX] while pacing protects a low-traffic tenant.
   static final int PACED_IN_FLIGHT_MAX = 100;
 
-  /// The estimated CPU time to revoke a lease or delete one of its keys. It is far below the cost of a grant, so that the leader keeps up with
-  /// the grants of all members.
+  /// The CPU time that pacing charges for revoking a lease or deleting one of its keys. It is far
+  /// below the charge for a grant, so that the leader can expire leases as fast as all members
+  /// together grant them.
   private static final long REVOCATION_NANOS = 25_000;
 
   /// TTLs are capped at about 95 years, so that deadlines in nanoseconds do not overflow.
@@ -238,7 +240,8 @@ final class Expiry {
     inFlight -= ended == null ? 0 : ended.weight();
   }
 
-  /// Compares by identity, because the ID of a revoked lease can be reused for a new lease.
+  /// Whether this lease object is still tracked. The comparison is by identity, because a new lease
+  /// can reuse the ID of a revoked one.
   private boolean isCurrent(Lease lease) {
     return tracked.get(lease.id()) == lease;
   }

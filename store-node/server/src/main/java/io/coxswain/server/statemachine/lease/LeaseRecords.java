@@ -58,8 +58,8 @@ public final class LeaseRecords {
     batch.put(Family.LEASE, keyOf(leaseId, attachedKey), EMPTY);
   }
 
-  /// Attaches a key again, unless the store lacks its lease, as after a restore of an inconsistent
-  /// snapshot.
+  /// Restores a key's attachment to a lease. Does nothing if the lease is not stored, which can
+  /// happen after an inconsistent snapshot was restored.
   public static void reattach(
       StateStore.View view, StateStore.Batch batch, long leaseId, ByteString attachedKey)
       throws IOException {

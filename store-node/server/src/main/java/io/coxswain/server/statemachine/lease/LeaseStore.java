@@ -91,7 +91,7 @@ public final class LeaseStore {
     return leases.containsKey(id);
   }
 
-  /// The number of leases that were granted to the users of a tenant. Any thread.
+  /// Returns the number of existing leases that a tenant's users own. Thread-safe.
   public long countOf(Tenant tenant) {
     return tenant.getUsersList().stream().mapToLong(owners::count).sum();
   }
@@ -168,7 +168,7 @@ public final class LeaseStore {
     }
     if (to != 0) {
       requireNonNull(leases.get(to), "a key is put under a lease that does not exist")
-          .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer())); // avoid retaining the entry
+          .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer())); // do not retain the log entry
       bytes.addAndGet(bytesOf(key));
       LeaseRecords.putAttachment(batch, to, key);
     }

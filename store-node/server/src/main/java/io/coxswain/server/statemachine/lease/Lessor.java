@@ -82,7 +82,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   private int lateRenewalCount;
 
   /// @param revocationRetry how long to wait for a revocation before it is proposed again
-  /// @param checkpointing see [Checkpoints]
+  /// @param checkpointing whether the feature gate `LeaseCheckpoint` is on; see [Checkpoints]
   public Lessor(
       Mailbox<Event> mailbox,
       LeaseStore leaseStore,
@@ -176,7 +176,8 @@ public final class Lessor implements Lane<Lessor.Event> {
     return requests;
   }
 
-  /// The oldest round has failed. Later rounds fail with it, because the checkpoints that it should have cleared may remain.
+  /// Fails the requests of all in-flight rounds after the oldest round has failed. Later rounds
+  /// cannot succeed, because the checkpoints that the oldest should have cleared may remain.
   private void failRounds(WireError error) {
     while (!rounds.isEmpty()) {
       List<Question> failed = takeOldestRound();

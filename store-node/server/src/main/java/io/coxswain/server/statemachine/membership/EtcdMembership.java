@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The membership of an etcd cluster as its Raft log changes it.
+/// Tracks the membership of an etcd cluster while its Raft log is replayed.
 ///
-/// We validate a change before we propose it. etcd validates it when it applies the entry, so its log also holds rejected changes. Source: etcd
+/// Coxswain validates a change before proposing it. etcd validates it when applying the entry, so
+/// etcd's log also contains rejected changes. Source: etcd
 /// `server/etcdserver/api/membership/cluster.go`.
 public final class EtcdMembership {
   private final int learnersMax;
@@ -24,9 +25,9 @@ public final class EtcdMembership {
     this.learnersMax = learnersMax;
   }
 
-  /// Decodes the JSON in which etcd stores a member, or its name and client URLs alone.
+  /// Decodes etcd's JSON for a member. The JSON may contain only the name and client URLs.
   ///
-  /// @throws IllegalArgumentException if it is not JSON
+  /// @throws IllegalArgumentException if the bytes are not JSON
   public static Member decode(long id, Bytes json) {
     JsonNode root = ConfigChangeContext.parse(json);
     return new Member(
@@ -37,8 +38,10 @@ public final class EtcdMembership {
         root.path("isLearner").asBoolean(false));
   }
 
-  /// Corrects the member list in etcd's database by Raft's configuration. In 3.5 that list can hold members that were removed long ago, and
-  /// learners that were promoted. Up to early releases of 3.6, it shows a learner as a voter once its peer URLs have changed.
+  /// Corrects the member list from etcd's database to match the Raft configuration. In etcd 3.5,
+  /// the stored list can contain removed members, and can show promoted members as learners. Up to
+  /// early releases of 3.6, it shows a learner as a voter once the learner's peer URLs have
+  /// changed.
   ///
   /// @param snapshot the membership at the WAL's last snapshot record
   /// @param changes the applied changes after that record, of which etcd may have rejected some

@@ -197,7 +197,8 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
         removedIds);
   }
 
-  /// The number of members in a member's site; 0 if it is not listed.
+  /// Returns the number of members in the same site as member `id`, including that member; 0 if
+  /// `id` is unknown.
   public long countInSiteOf(long id) {
     return members().stream()
         .filter(member -> member.id() == id)

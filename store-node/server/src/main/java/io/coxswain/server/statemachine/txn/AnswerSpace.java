@@ -23,8 +23,8 @@ public final class AnswerSpace {
     this.remaining = left;
   }
 
-  /// Creates a budget. It allows twice the time that was allowed at proposal, because the range may
-  /// have grown since.
+  /// Creates a budget of `bytesMax` bytes. Its time limit is twice the limit that was checked when
+  /// the request was proposed, because the key ranges may have grown since.
   public static AnswerSpace of(long bytesMax) {
     return new AnswerSpace(new ReadCost(bytesMax, 2 * ReadCost.TXN_NANOS));
   }

@@ -64,7 +64,7 @@ public final class Comparison {
   }
 
   private static RangeQuery query(Compare compare, long revision) {
-    // Revisions and versions are taken from the index.
+    // The key index has the revisions and the version, so comparing them needs no values.
     boolean keysOnly =
         switch (compare.getTarget()) {
           case VERSION, CREATE, MOD -> true;

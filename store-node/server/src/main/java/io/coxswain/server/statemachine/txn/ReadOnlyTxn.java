@@ -19,7 +19,8 @@ import java.util.List;
 public final class ReadOnlyTxn {
   private ReadOnlyTxn() {}
 
-  /// Whether both branches hold ranges only. A nested transaction makes it a write, as in etcd.
+  /// Whether both branches contain only ranges. As in etcd, a transaction with a nested transaction
+  /// counts as a write.
   public static boolean isReadOnly(TxnRequest request) {
     return request.getSuccessList().stream().allMatch(RequestOp::hasRequestRange)
         && request.getFailureList().stream().allMatch(RequestOp::hasRequestRange);

@@ -28,7 +28,7 @@ public final class TenantDemand {
   private final Map<Tenant, List<PutRequest>> puts = new LinkedHashMap<>();
   private final KeyRangeSet deleted = new KeyRangeSet();
 
-  /// @param operations nested transactions among them are ignored
+  /// @param operations the operations to count; nested transactions are ignored
   public TenantDemand(TenantSpace space, List<RequestOp> operations) {
     this.space = space;
     for (RequestOp operation : operations) {
@@ -73,7 +73,8 @@ public final class TenantDemand {
     return excesses;
   }
 
-  /// The tenants with a limit on bytes or keys for which the request would create a key.
+  /// Returns the tenants in which the request would create a key. Tenants without a byte or key
+  /// limit are omitted.
   public Stream<Tenant> tenantsWithNewKeys() {
     return puts.entrySet().stream()
         .filter(tenantPuts -> createdKeys(tenantPuts.getValue()) > 0)
@@ -92,7 +93,8 @@ public final class TenantDemand {
     return bytes;
   }
 
-  /// A put may follow an open-ended deletion that covers its key, and then creates the key again.
+  /// Counts the puts that create a key. This includes a put that recreates a key after an
+  /// open-ended deletion in the same request.
   private long createdKeys(List<PutRequest> tenantPuts) {
     return tenantPuts.stream()
         .map(PutRequest::getKey)

@@ -50,7 +50,8 @@ final class TxnOverlaps {
     return this;
   }
 
-  /// Unlike [KeyRange#of], this takes a zero byte as the literal end of the range, as etcd's check does.
+  /// Returns the key range of a delete. Like etcd's check and unlike [KeyRange#of], it treats a
+  /// range end of one zero byte as a literal key, not as an open end.
   private static KeyRange rangeOf(DeleteRangeRequest delete) {
     return delete.getRangeEnd().isEmpty()
         ? KeyRange.ofKey(delete.getKey())

@@ -4,7 +4,8 @@ import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// One user's watchers that are catching up, ordered by how far they are behind. Watch lane only.
+/// One user's watchers that are catching up, ordered by how far they are behind. Confined to the
+/// watch lane.
 final class Backlog {
   private final TreeMap<Spot, Watcher> watchers = new TreeMap<>();
 
@@ -23,7 +24,8 @@ final class Backlog {
     return watchers.isEmpty();
   }
 
-  /// A live view of the watchers that next need `revision` or a later one. Copy it before moving any of them.
+  /// Returns a live view of the watchers whose next revision is `revision` or later. Copy the view
+  /// before changing the state of any watcher in it.
   SortedMap<Spot, Watcher> from(long revision) {
     return watchers.tailMap(new Spot(revision, Long.MIN_VALUE));
   }

@@ -32,8 +32,8 @@ final class CatchUp {
 
   private static final Bounds EFFICIENT = new Bounds(BATCH_BYTES_MAX, 4096, Long.MAX_VALUE);
 
-  /// The limits while users share the lane. They are small because other users' live events wait
-  /// for the current step.
+  /// The batch limits while several users have watchers or pacing is active. They are small because
+  /// other users' live events wait for the current step.
   private static final Bounds SHORT = new Bounds(64 << 10, 64, 512);
 
   private final WatcherTable table;
@@ -132,7 +132,7 @@ final class CatchUp {
       Watcher first = above.firstEntry().getValue();
       if (first.unsent() != null) {
         large.sendNext(first, current);
-        // Advance, so that a long run of fragments alternates with watchers at later revisions.
+        // Advance the scan, so that watchers at later revisions are served between fragments.
         backlog.sweep = from + 1;
         return;
       }
@@ -164,7 +164,8 @@ final class CatchUp {
     }
   }
 
-  /// Unlike [#selectWatchers], this includes the watchers in the middle of a large revision.
+  /// Returns the watchers whose next revision is below `revision`, up to the limit for one step.
+  /// Unlike [#selectWatchers], it includes those in the middle of a large revision.
   private List<Watcher> firstBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
     return watchers.values().stream()
         .takeWhile(watcher -> watcher.state().next() < revision)

@@ -50,12 +50,13 @@ final class Delivery {
     return true;
   }
 
-  /// Whether a watcher may be sent events. If not, its stream is scheduled when that changes.
+  /// Whether events can be sent to a watcher. If not, its stream is scheduled on the watch lane
+  /// again once it can send.
   boolean canSendTo(Watcher watcher) {
     return watcher.stream().isReadyFor(watcher) && budget.tryAdmitEvents(watcher.stream());
   }
 
-  /// Sends events of a large revision, after [#canSendTo].
+  /// Sends events of a large revision. [#canSendTo] must have returned true.
   ///
   /// @param more whether another fragment follows
   void sendPart(Watcher watcher, long revision, List<Event> events, boolean more) {

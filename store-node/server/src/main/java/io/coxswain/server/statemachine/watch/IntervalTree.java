@@ -157,7 +157,7 @@ final class IntervalTree<V> {
     return byStart != 0 ? byStart : compareEnds(one.to(), other.to());
   }
 
-  /// An empty end means unbounded, and sorts last.
+  /// Compares the ends of two intervals. An empty end means unbounded, and sorts last.
   private static int compareEnds(Optional<ByteString> one, Optional<ByteString> other) {
     if (one.isEmpty() || other.isEmpty()) {
       return Boolean.compare(one.isEmpty(), other.isEmpty());

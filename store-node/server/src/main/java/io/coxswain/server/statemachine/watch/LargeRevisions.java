@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Delivers a revision that is too large for memory, straight from the history. Watch lane only.
+/// Delivers a revision that is too large for memory directly from the MVCC history. Confined to the
+/// watch lane.
 ///
-/// One pass finds each watcher's part of the revision. A part that fits into memory is sent whole.
-/// A larger one is sent in fragments, each read when the client has taken the one before.
+/// One scan finds each watcher's part of the revision: the changes that match the watcher. A part
+/// that fits in memory is sent whole. A larger part is sent in fragments, each loaded when the
+/// client has read the previous one.
 ///
-/// A client that does not join fragments would resume after the revision if it reconnected between
-/// two of them. Its watcher is cancelled as compacted, which tells it to read its keys again.
+/// A client that does not reassemble fragments would skip the rest of the revision if it
+/// reconnected between two fragments. Its watcher is therefore cancelled as compacted, which tells
+/// the client to read its keys again.
 final class LargeRevisions {
   /// The changes of a large revision that a watcher has not been sent.
   ///
@@ -43,7 +46,8 @@ final class LargeRevisions {
     this.fragmentBytesMax = fragmentBytesMax;
   }
 
-  /// Whether changes of this size, as in [SharedRevision#bytesOf], must not be in memory together.
+  /// Whether changes of this total size, measured by [SharedRevision#bytesOf], are too large to
+  /// hold in memory at once.
   boolean isLarge(long bytes) {
     return bytes > wholeBytesMax;
   }

@@ -37,13 +37,14 @@ final class OpenStream implements WatchStream {
   private final Consumer<OpenStream> scheduler;
   private final Ledger memory;
 
-  // Shared with the client's thread. A stream is in the lane's queue at most once.
+  // These fields are shared with the client's thread. `scheduled` ensures that the stream is in the
+  // lane's queue at most once.
   private final ConcurrentLinkedQueue<Pending> inbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private volatile boolean closed;
 
-  // Confined to the watch lane.
+  // The fields below are confined to the watch lane.
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
   private Set<Watcher> blocked = new LinkedHashSet<>();
   private long nextId;
@@ -176,12 +177,13 @@ final class OpenStream implements WatchStream {
     }
   }
 
-  /// Keeps the stream for one watcher until [#release].
+  /// Reserves the stream for one watcher's fragments until [#release] is called.
   void reserve(Watcher watcher) {
     reservedFor = watcher;
   }
 
-  /// Does nothing unless the stream is reserved for this watcher.
+  /// Ends the watcher's reservation of the stream, if it has one, and sends the postponed
+  /// responses.
   void release(Watcher watcher) {
     if (watcher.equals(reservedFor)) {
       reservedFor = null;

@@ -3,7 +3,7 @@ package io.coxswain.server.statemachine.watch;
 import io.coxswain.server.storage.mvcc.ChangeCursor;
 import io.coxswain.server.storage.mvcc.KvReads;
 
-/// Changes that have left the ring, read from the store.
+/// Reads changes from the MVCC history, for revisions that are not in the [RevisionRing].
 @FunctionalInterface
 public interface PastChanges {
 

@@ -97,8 +97,9 @@ final class ProgressNotices {
     }
   }
 
-  /// Tells each watcher up to which revision it has all its events. A watcher that has not passed its start revision gets nothing, because
-  /// its client would resume too early.
+  /// Sends each watcher of a closing stream a progress notification with the revision up to which
+  /// it has all events. A watcher that has not reached its start revision is skipped, because its
+  /// client would resume before that revision.
   static void sendLast(OpenStream stream, long current) {
     for (Watcher watcher : stream.watchers().values()) {
       long sent = watcher.state().next() - 1;

@@ -29,7 +29,7 @@ final class RevisionRing {
     this.last = last;
   }
 
-  /// Adds the next revision and drops the oldest beyond the bound.
+  /// Adds the next revision, and evicts the oldest revisions while the ring exceeds its size limit.
   synchronized void append(AppliedRevision applied) {
     if (applied.revision() != last + 1) {
       throw new IllegalStateException(

@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/// Keeps the unread bytes of all streams within [Share#WATCHES]. When the share is full, streams
-/// queue for it. A client that reads nothing meanwhile has its stream reset, and resumes after
-/// reconnecting. Watch lane only.
+/// Keeps the responses that clients have not read within the memory share [Share#WATCHES]. When the
+/// share is full, streams wait in a queue. A client that reads nothing while others wait has its
+/// stream reset, and resumes after reconnecting. Confined to the watch lane.
 ///
-/// A holder with a backlog of unread bytes has lower limits than the others, so it cannot delay
-/// their events.
+/// A [Holder] with many unread bytes gets lower limits than the others, so it cannot delay their
+/// events.
 final class SendBudget {
-  /// How long a client may read nothing while others wait for the bytes that it holds.
+  /// The longest time that a client may leave its responses unread while other streams wait for
+  /// memory.
   static final long UNREAD_NANOS_MAX = 10_000_000_000L;
 
   /// How often the lane checks for freed memory while streams are waiting.
@@ -28,8 +29,8 @@ final class SendBudget {
   /// A holder with this many unread bytes has a backlog.
   private static final long BACKLOG_BYTES = 256 << 10;
 
-  // Limits in percent of the share. Those for responses to commands are higher, so that a new watch
-  // does not wait behind large events.
+  // Memory limits, in percent of the share. Responses to commands have higher limits than events,
+  // so that creating a watch does not wait behind large events.
   private static final int EVENTS_WITH_BACKLOG = 75;
   private static final int RESPONSES_WITH_BACKLOG = 85;
   private static final int EVENTS = 90;

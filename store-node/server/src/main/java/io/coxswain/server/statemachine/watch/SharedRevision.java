@@ -63,7 +63,8 @@ final class SharedRevision {
     return changes.get(position).isDelete();
   }
 
-  /// Watch lane only.
+  /// Returns the cached event at a position, with `prev_kv` if `previous` is true. Only the watch
+  /// lane may call it.
   Event eventAt(int position, boolean previous) {
     @Nullable Event[] cache = previous ? withPrevious : plain;
     Event event = cache[position];
@@ -75,7 +76,7 @@ final class SharedRevision {
     return event;
   }
 
-  /// A previous value that is damaged is left out, as if it were compacted.
+  /// Converts a change to an event. A damaged previous value is omitted, as if it were compacted.
   private static Event eventOf(Change change, boolean previous) {
     try {
       return change.toEvent(previous);
@@ -87,7 +88,7 @@ final class SharedRevision {
     }
   }
 
-  /// Bytes of previous values that were read for its events. Watch lane only.
+  /// Returns the size of the previous values in the cached events. Only the watch lane may call it.
   long previousBytes() {
     return previousBytes;
   }

@@ -13,7 +13,7 @@ public interface WatchHub {
   /// @return a future that completes after the last watcher
   CompletableFuture<Void> visit(Visitor visitor);
 
-  /// Is called once for each watcher.
+  /// A callback that receives each watcher once.
   interface Visitor {
     /// @param client the address from [WatchOutlet#client()]
     /// @param behind whether the watcher is catching up or waiting for its client to read

@@ -69,8 +69,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   /// Bytes of new revisions served in one turn.
   private static final long LIVE_BYTES_PER_TURN = 1 << 20;
 
-  /// While users share the lane, each gets this many live responses in a turn. Its other watchers catch up, with several revisions in a
-  /// response.
+  /// The limit on live responses per user and turn, while several users have watchers. Watchers
+  /// over the limit switch to catching up, which sends several revisions per response.
   private static final int SHARED_RESPONSES_PER_TURN = 128;
 
   /// The estimated CPU time of a live response, most of which is spent on the client's event loop.
@@ -95,10 +95,10 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private final AtomicLong numbers = new AtomicLong();
   private volatile Counts counts = new Counts(0, 0, 0);
 
-  /// Live watchers have been served up to here.
+  /// The revision up to which synced watchers have been served.
   private long current;
 
-  /// When to return to the backlogs of paced users; `Long.MAX_VALUE` if there are none.
+  /// The time to retry the catch-up that pacing has delayed; `Long.MAX_VALUE` if there is none.
   private long retryNanos = Long.MAX_VALUE;
 
   /// @param memory bounds the responses that clients have not read
@@ -121,7 +121,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.table = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(table, budget, settings.fragmentBytesMax());
-    // Large enough that a write that contains all its values never counts as a large revision.
+    // The threshold for a large revision is at least two fragments, so that a revision whose values
+    // all came in one request stays below it.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
     LargeRevisions large =
         new LargeRevisions(table, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
@@ -319,7 +320,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
         if (!onlyIfSynced || stream.isSynced()) {
           ProgressNotices.sendLast(stream, current);
           stream.close();
-          processStream(stream); // No event may follow in this turn.
+          // Remove the watchers at once, so that no event follows the final notification.
+          processStream(stream);
         }
         closed.complete(stream.isClosed());
       }

@@ -4,7 +4,8 @@ import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.limits.memory.Holder;
 import java.util.List;
 
-/// Receives the responses of a watch stream (a gRPC stream, a JSON stream, the simulation). Bounded by [#isReady()].
+/// The destination of a watch stream's responses: a gRPC stream, a JSON stream or the simulation.
+/// [#isReady()] provides backpressure.
 public interface WatchOutlet {
 
   /// Whether the client has little enough unread data to be sent more. When this becomes true
@@ -19,7 +20,7 @@ public interface WatchOutlet {
   /// Returns how long sent data has remained unread, or 0 if there is none.
   long unreadNanos();
 
-  /// The memory that unread notices keep, including events that other streams share.
+  /// Returns the memory that unread responses retain, including events shared with other streams.
   default long unreadBytes() {
     return 0;
   }
@@ -70,7 +71,8 @@ public interface WatchOutlet {
       }
     }
 
-    /// Everything up to `revision` has been sent; watch id -1 answers a manual request.
+    /// A progress notification: all events up to `revision` have been sent. The watch ID is -1 in
+    /// the response to a client's progress request.
     record Progress(long watchId, long revision) implements Notice {}
   }
 }

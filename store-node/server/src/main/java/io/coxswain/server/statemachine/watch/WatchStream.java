@@ -14,16 +14,18 @@ public interface WatchStream extends AutoCloseable {
   ///     stream
   void create(long watchId, WatchSpec spec);
 
-  /// Cancels; the outlet receives `Cancelled`. Unknown ids are ignored, as in etcd.
+  /// Cancels a watcher, after which the outlet receives `Cancelled`. As in etcd, an unknown ID is
+  /// ignored.
   void cancel(long watchId);
 
   /// Asks for one progress notification for all watchers of the stream; sent only when all are synced.
   void requestProgress();
 
-  /// Sends each watcher a progress notification, from which its client can resume on another member, and closes this stream. It waits
-  /// until the client reads, and until the last fragment of a response is sent.
+  /// Sends each watcher a progress notification, from which its client can resume on another
+  /// member, and closes this stream. This is deferred until the outlet is ready and any fragmented
+  /// response is complete.
   ///
-  /// @param onlyIfSynced do nothing if a watcher is catching up
+  /// @param onlyIfSynced if true, the stream stays open unless all its watchers are synced
   /// @return whether the stream was closed
   CompletableFuture<Boolean> finish(boolean onlyIfSynced);
 

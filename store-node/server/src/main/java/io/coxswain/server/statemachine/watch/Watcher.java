@@ -29,7 +29,7 @@ final class Watcher {
   /// Whether events were sent since the last periodic progress notice.
   private boolean busy;
 
-  /// @param number unique in the hub, never reused
+  /// @param number identifies the watcher across all streams, and is never reused
   Watcher(long id, long number, OpenStream stream, WatchStream.WatchSpec spec, WatcherState state) {
     this.id = id;
     this.number = number;
@@ -114,7 +114,7 @@ final class Watcher {
     return firstPendingRevision;
   }
 
-  /// Returns and clears the pending events, and marks the watcher as busy.
+  /// Returns and clears the pending events, and records that events were sent.
   List<Event> takePending() {
     List<Event> taken = pending;
     pending = new ArrayList<>();

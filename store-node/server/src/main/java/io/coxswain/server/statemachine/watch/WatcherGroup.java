@@ -25,7 +25,7 @@ final class WatcherGroup {
     size++;
   }
 
-  /// The watcher must have been added.
+  /// Removes a watcher, which must be in this group.
   void remove(Watcher watcher) {
     KeyRange interval = watcher.interval();
     if (interval.isSingleKey()) {

@@ -34,7 +34,7 @@ final class WatcherTable {
   private final Ledger memory;
   private final Pacing pacing;
 
-  /// Watchers may use half of [Share#WATCHES]. The rest is for their events.
+  /// The memory pool for watchers, which is half of [Share#WATCHES]. The rest is for their events.
   private final FairPool pool;
 
   private final Map<Watcher, FairPool.Reservation> reservations = new HashMap<>();
@@ -74,8 +74,8 @@ final class WatcherTable {
     return Map.entry(user, backlog);
   }
 
-  /// Without authentication, all watchers share one backlog, so that one pass over the history
-  /// serves many connections.
+  /// Returns the user whose backlog a watcher joins. Without authentication, all watchers share one
+  /// backlog, so that one scan of the history serves many connections.
   private static Holder backlogKeyOf(Watcher watcher) {
     Holder holder = watcher.stream().holder();
     return holder.isUser() ? holder : Holder.ANONYMOUS;
@@ -130,7 +130,8 @@ final class WatcherTable {
     addToIndex(watcher);
   }
 
-  /// Moves a watcher that has been sent everything below `next`.
+  /// Records that a watcher has been sent all events below revision `next`, and marks it as synced
+  /// or catching up.
   ///
   /// @param current the revision up to which live watchers have been served
   void advance(Watcher watcher, long next, long current) {
