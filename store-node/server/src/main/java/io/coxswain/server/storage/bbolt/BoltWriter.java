@@ -47,7 +47,7 @@ public final class BoltWriter {
     return ByteString.copyFrom(Page.buffer(bytes).putLong(0, page));
   }
 
-  /// The open page of one level.
+  /// Builds the current page of one level of the B+ tree.
   private final class Level {
     private final Page.Kind kind;
     private List<BucketEntry> entries = new ArrayList<>();

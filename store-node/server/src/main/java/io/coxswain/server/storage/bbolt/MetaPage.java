@@ -25,12 +25,12 @@ public record MetaPage(int pageBytes, long root, long pages, long transaction) {
   /// Means that no freelist is stored, as with etcd on Linux. bbolt rebuilds it from the tree.
   private static final long NO_FREELIST = -1;
 
-  /// The length of the file that it describes.
+  /// Returns the file size that this meta page declares.
   public long fileBytes() {
     return pages * pageBytes;
   }
 
-  /// The first two pages of the file.
+  /// Encodes both meta pages, which are the first two pages of the file.
   public ByteString encode() {
     return encode(0).concat(encode(1));
   }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// revision: a watcher may start there and must receive the deletion (etcd #19179). The next sweep
 /// therefore starts at that revision again.
 final class Compaction {
-  /// A step ends early once the deleted keys total this many bytes. A group of entries writes less
-  /// than this, so compaction outpaces the writes.
+  /// A step ends early once the deleted keys total this many bytes. One applied group of log
+  /// entries writes less than this, so compaction keeps up with the writes.
   private static final long KEY_BYTES_MAX = 8 << 20;
 
   private Compaction() {}
@@ -63,8 +63,10 @@ final class Compaction {
     return counters;
   }
 
-  /// @param tombstone null if there is none to remove
-  /// @return how many records it removes
+  /// Deletes a replaced record and a tombstone from the history and the key index.
+  ///
+  /// @param tombstone null if there is none to delete
+  /// @return the number of deleted records
   private static int remove(
       StateStore.Batch batch, byte[] key, Revision replaced, @Nullable HistoryKey tombstone) {
     boolean replaces = !replaced.equals(Revision.NONE);

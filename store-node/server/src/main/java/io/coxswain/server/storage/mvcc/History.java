@@ -88,7 +88,8 @@ final class History {
     return previous.main() == main ? valueAt(key, main - 1) : Optional.ofNullable(find(previous));
   }
 
-  /// The links between records end at a deletion, so only the index finds a key that one transaction has deleted and put again.
+  /// Looks up a key's value at a revision in the key index. This is needed if one transaction
+  /// deleted the key and put it again, because the pointers to previous records end at a deletion.
   private Optional<KeyValue> valueAt(ByteString key, long main) {
     try (StateStore.View view = store.view()) {
       List<KeysAt.Row> rows =

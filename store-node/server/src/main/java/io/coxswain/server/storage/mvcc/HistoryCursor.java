@@ -83,7 +83,8 @@ final class HistoryCursor implements ChangeCursor {
     if (at.tombstone()) {
       keyValue = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
     }
-    // The change must not retain the record, which is a second copy of its value, nor the cursor.
+    // Copy these to locals, so that the lambda retains neither this cursor nor the record, which
+    // holds a second copy of the value.
     Revision previous = record.previous();
     History source = history;
     return new Change(

@@ -62,7 +62,8 @@ public interface KvReads {
   /// Returns the compacted revision, which is the oldest readable one; 0 if never compacted.
   long compactedRevision();
 
-  /// Whether there ever was a compaction; one at revision 0 counts, though it removes nothing.
+  /// Whether the store was ever compacted. A compaction at revision 0 counts, although it removes
+  /// nothing.
   default boolean wasCompacted() {
     return compactedRevision() > 0;
   }
@@ -76,7 +77,7 @@ public interface KvReads {
     }
   }
 
-  /// A revision below the compacted one was asked for.
+  /// Thrown if the requested revision has been compacted.
   final class RevisionCompacted extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -89,7 +90,7 @@ public interface KvReads {
     }
   }
 
-  /// A revision above the current one was asked for.
+  /// Thrown if the requested revision is above the current one.
   final class RevisionInFuture extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -50,7 +50,8 @@ public interface KvWrites {
   /// Whether [#compactStep] has work.
   boolean compactionPending();
 
-  /// The tenants and their usage, which are sealed and published with the keys.
+  /// Returns the tenants and their usage. [#seal] and [#publish()] store and publish them together
+  /// with the keys.
   TenantAccounts tenantAccounts();
 
   /// Adds the revision and the counters to the batch. Call it before writing the batch; otherwise

@@ -4,7 +4,8 @@ import com.google.protobuf.ByteString;
 import io.coxswain.server.base.world.StateStore;
 import java.io.IOException;
 
-/// Attaches a key to its lease again when [MvccStore#open] removes an unfinished change of the key.
+/// Restores a key's lease attachment when [MvccStore#open] rolls back a transaction that a crash
+/// left partly written.
 @FunctionalInterface
 public interface LeaseRepair {
   /// Does nothing. Use it for a store whose leases are never loaded.

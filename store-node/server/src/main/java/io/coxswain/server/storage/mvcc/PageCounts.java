@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-/// Remembers how many keys follow the latest pages of paginated lists. Each page reports that count, and at an older revision counting
-/// reads the rest of the range from disk, which would make a list quadratic. A count at a revision never changes. Thread-safe.
+/// Caches the number of keys that remain after recently served pages of paginated lists. Each page
+/// reports the count of its whole range. At an older revision, counting reads that range from disk,
+/// so without this cache a list would take quadratic time. A count at a fixed revision never
+/// changes. Thread-safe.
 final class PageCounts {
   private static final int PAGES_MAX = 256;
   private static final int KEY_BYTES_MAX = 2048;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// applier reads them from here. The batch size bounds their memory. Not thread-safe.
 final class Pending {
 
-  /// One change.
+  /// A pending change of one key, with the data needed to undo it.
   static final class Entry {
     private final Revision revision;
     private final byte[] key;

@@ -8,7 +8,7 @@ import java.util.List;
 /// Readers see none of them before [KvWrites#publish()]. After a crash, [MvccStore#open] removes
 /// them, so that their transactions can be applied again from the beginning.
 public interface PieceWriter {
-  /// Counts a change that stays in memory until the next write.
+  /// Adds a change's memory to the size of the current chunk.
   void count(Change change);
 
   /// Whether a chunk must be written before the next change.

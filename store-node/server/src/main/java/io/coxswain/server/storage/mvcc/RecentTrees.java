@@ -101,7 +101,8 @@ final class RecentTrees {
           return null;
         }
         nanos += ReadCost.nanosOfValue(record.keyValue().getSerializedSize());
-        if (seen.add(key)) { // a key's first later change points to its old record
+        // Only a key's first change after `revision` points to its record at `revision`.
+        if (seen.add(key)) {
           nanos += restore(editor, view, key.toByteArray(), record.previous());
         }
         if (nanos > NANOS_MAX) {

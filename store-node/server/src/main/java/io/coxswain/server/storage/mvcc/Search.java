@@ -13,7 +13,7 @@ final class Search {
   private final RangeQuery query;
   private final KeysAt keys;
 
-  /// Null for a count-only query.
+  /// Collects the keys of the result; null for a count-only query.
   private final @Nullable Selection selection;
 
   /// The matching keys that follow a long run of skipped keys; see [#resumeKeys()].

@@ -87,7 +87,7 @@ final class Selection {
     return new Selection(query, bytesMax, values, true);
   }
 
-  /// Considers the next key of the range.
+  /// Adds the next key of the range to the result, if the filters and the limit allow it.
   ///
   /// @return whether later keys can still affect the result
   /// @throws AnswerTooLarge if the selected rows exceed the memory limit

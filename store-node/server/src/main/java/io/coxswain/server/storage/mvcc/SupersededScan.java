@@ -12,8 +12,9 @@ import java.util.Optional;
 /// It reads only revisions above the compacted one. Compaction never deletes those, so a step
 /// covers the same records on every member.
 final class SupersededScan {
-  /// A step ends with the revision in which it exceeds this cost. Both constants decide the effect of a log entry, so a change to them
-  /// needs a feature level.
+  /// The cost limit of one step. A step that reaches it still finishes its current revision. This
+  /// constant and [#RECORD_COST] determine the result of a log entry, so changing either needs a
+  /// new feature level.
   private static final long STEP_COST = 8 << 20;
 
   /// The fixed cost of a record, which is added to its size.
@@ -34,7 +35,8 @@ final class SupersededScan {
     long reached = Math.max(after, counters.compacted());
     long total = counters.compactedBytes();
     long cost = 0;
-    // Each record holds the store's running total, so the step starts with the total of `after`.
+    // Each record holds the running total of superseded bytes. The scan includes revision `after`,
+    // unless it is compacted, to read the starting total.
     byte[] from = HistoryKey.firstOf(Math.max(after, counters.compacted() + 1));
     try (StateStore.View view = store.view();
         StateStore.Cursor cursor = view.scanUncached(Family.HISTORY, from, Optional.empty())) {

@@ -23,7 +23,7 @@ final class TenantAccount {
   /// change updates the total directly.
   private static final long UP_TO_DATE = Long.MAX_VALUE;
 
-  /// Totals by revision that are not in the state store yet.
+  /// The running totals of superseded bytes, by revision, that are not in the state store yet.
   private final NavigableMap<Long, Long> unwritten = new TreeMap<>();
 
   private Tenant tenant;
@@ -54,7 +54,7 @@ final class TenantAccount {
     return account;
   }
 
-  /// An account whose keys are counted, but whose history is not.
+  /// Creates the account of a new tenant and counts its live keys. Its history is counted later.
   static TenantAccount create(Tenant tenant, KeyTree tree) {
     StoredTenant.Builder stored = StoredTenant.newBuilder().setTenant(tenant);
     if (tenant.getPrefixesCount() > 0) {
@@ -62,7 +62,8 @@ final class TenantAccount {
     }
     TenantAccount account = new TenantAccount(stored.build());
     account.countKeys(tree);
-    // Hides the totals of an earlier tenant of this name until the batch has deleted them.
+    // A zero total masks the stored totals of an earlier tenant with this name, until the batch
+    // that deletes them is written.
     account.unwritten.put(0L, 0L);
     return account;
   }
@@ -83,7 +84,9 @@ final class TenantAccount {
     return tenant.getName();
   }
 
-  /// @param changed has the same name and covers the same keys
+  /// Replaces the tenant's definition.
+  ///
+  /// @param changed must have the same name and cover the same keys
   void redefine(Tenant changed) {
     tenant = changed;
   }
@@ -97,7 +100,7 @@ final class TenantAccount {
     return countedTo != UP_TO_DATE;
   }
 
-  /// The last revision that is in the total.
+  /// Returns the last revision whose superseded bytes have been counted; [#UP_TO_DATE] if all have.
   long countedTo() {
     return countedTo;
   }
@@ -127,7 +130,9 @@ final class TenantAccount {
     liveBytes += sign * (HistoryKey.LENGTH + meta.storedBytes());
   }
 
-  /// @param revision not below that of any earlier call
+  /// Adds superseded bytes to the running total.
+  ///
+  /// @param revision must not be lower than in any earlier call
   void addSuperseded(long revision, long bytes) {
     total += bytes;
     unwritten.put(revision, total);

@@ -89,9 +89,10 @@ public final class TenantAccounts {
     return new TenantSpace(tenants, tenant -> accountOf(tenant).usage(), keys.current());
   }
 
-  /// Adds or replaces a tenant. If it covers other keys than before, this counts them and runs one [#countHistory] step.
+  /// Adds or replaces a tenant. If the tenant is new or its key ranges have changed, this counts
+  /// its live keys and runs one [#countHistory] step.
   ///
-  /// @param batch must not hold changes of keys
+  /// @param batch must not contain key changes
   public void put(StateStore.Batch batch, Tenant tenant) {
     TenantAccount account = accounts.get(tenant.getName());
     if (account != null && Tenants.rangesOf(account.tenant()).equals(Tenants.rangesOf(tenant))) {
@@ -181,7 +182,8 @@ public final class TenantAccounts {
     changed.forEach(account -> account.writeTotals(batch));
   }
 
-  /// Returns a view for any thread. Its usage may come from a later publish than its keys.
+  /// Publishes the changed usage, and returns a thread-safe view. The view's keys are fixed, but
+  /// its usage also reflects later calls of this method.
   TenantSpace publish(KeyTree tree) {
     if (tenants.isEmpty()) {
       return TenantSpace.NONE;

@@ -28,7 +28,7 @@ public final class TenantRecords {
 
   private TenantRecords() {}
 
-  /// Sorted by name.
+  /// Loads all stored tenants, sorted by name.
   public static List<StoredTenant> load(StateStore.View view) throws IOException {
     KeyRange all = KeyRange.ofPrefix(ByteString.copyFromUtf8(DEFINITION));
     List<StoredTenant> tenants = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class TenantRecords {
     batch.put(Family.META, definitionKey(stored.getTenant().getName()), stored.toByteArray());
   }
 
-  /// Deletes a tenant with its totals.
+  /// Deletes a tenant's definition and its running totals.
   static void delete(StateStore.Batch batch, String name) {
     batch.delete(Family.META, definitionKey(name));
     deleteTotalsUpTo(batch, name, Long.MAX_VALUE);
@@ -62,7 +62,9 @@ public final class TenantRecords {
     batch.deleteRange(Family.META, totalKey(name, revision), endOfTotals(name));
   }
 
-  /// @param revision 0 or more
+  /// Returns a tenant's running total of superseded bytes at a revision; 0 if none is stored.
+  ///
+  /// @param revision must not be negative
   static long totalAt(StateStore.View view, String name, long revision) {
     try (StateStore.Cursor cursor =
         view.scan(Family.META, totalKey(name, revision), Optional.of(endOfTotals(name)))) {

@@ -159,7 +159,8 @@ final class Txn implements WriteTxn {
     add(newChange(revision, true, eventKeyValue, row.meta(), previous));
   }
 
-  /// Runs before each change rather than after it, so that a single change is never chunked.
+  /// Writes the buffered changes if the chunk is full. It is called before each change rather than
+  /// after it, so that a single change is never chunked.
   private void writeChunkIfFull() {
     if (chunkWriter != null && chunkWriter.isFull()) {
       batch = chunkWriter.write(List.copyOf(changes));

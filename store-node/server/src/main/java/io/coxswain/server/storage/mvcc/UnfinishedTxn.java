@@ -34,6 +34,8 @@ final class UnfinishedTxn {
     }
   }
 
+  /// Deletes the record at the cursor, and restores its key's lease attachment as of `revision`.
+  ///
   /// @return the length of the key
   private static long undo(
       StateStore.View view, Cursor cursor, long revision, Batch batch, LeaseRepair leases)

@@ -174,7 +174,8 @@ final class Working {
   }
 
   boolean compactStep(StateStore.Batch batch, int recordsMax) {
-    // A reader may still hold the older state until the compaction has been published.
+    // Delete records only after the compaction is published. Until then, readers may still use
+    // them.
     if (counters.compacted() == published.compacted() && compactionPending()) {
       try {
         counters = Compaction.step(store, batch, counters, recordsMax, stats.compactedKeys());

@@ -71,14 +71,15 @@ public final class DataDirectoryCopy {
           if (!isImmutable(path) || !tryLink(copy, path)) {
             Files.copy(path, copy);
           }
-        } else if (!path.endsWith("lost+found")) { // only root can read it
+        } else if (!path.endsWith("lost+found")) { // only root can read lost+found
           copyTree(path, copy);
         }
       }
     }
   }
 
-  /// RocksDB never changes a table file, and those hold nearly all of the data.
+  /// Whether a file never changes and can therefore be hard-linked. This is true of RocksDB's SST
+  /// files, which hold nearly all of the data.
   private static boolean isImmutable(Path file) {
     return file.toString().endsWith(".sst");
   }

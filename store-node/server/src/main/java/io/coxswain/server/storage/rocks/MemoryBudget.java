@@ -6,7 +6,7 @@ package io.coxswain.server.storage.rocks;
 /// @param memtableBytes the limit for all memtables; a flush starts at about half of it
 public record MemoryBudget(long blockCacheBytes, long memtableBytes) {
 
-  /// 96 MiB together, as in the default pod.
+  /// A total of 96 MiB, which is the budget in a pod of the default size.
   public static final MemoryBudget DEFAULT = of(96L << 20);
 
   /// Larger memtables would only make flushes slower.

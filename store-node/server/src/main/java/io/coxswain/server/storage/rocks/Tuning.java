@@ -46,11 +46,12 @@ final class Tuning {
     return new DBOptions()
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
-        // RocksDB's WAL is off, so only this keeps the column families consistent after a crash.
+        // RocksDB's WAL is off, so only atomic flushes keep the column families consistent after a
+        // crash.
         .setAtomicFlush(true)
         .setWriteBufferManager(memtables)
-        // Retries a compaction that ran out of disk space once space is free. Otherwise every flush
-        // would fail until the next restart.
+        // The file manager retries a compaction that ran out of disk space once space is free.
+        // Otherwise every flush would fail until the next restart.
         .setSstFileManager(files)
         // One flush and one compaction at a time, to leave the CPUs to consensus and clients.
         .setMaxBackgroundJobs(2)
@@ -59,7 +60,8 @@ final class Tuning {
         .setAllowConcurrentMemtableWrite(false)
         // Sync incrementally, so that a flush does not delay the WAL's fdatasync.
         .setBytesPerSync(512L * KIB)
-        // The caller decides whether to flush, because a member must stop within 1.5 s.
+        // Closing does not flush, because a member must stop within 1.5 s. The caller decides
+        // whether to flush first.
         .setAvoidFlushDuringShutdown(true)
         .setMaxOpenFiles(openFilesMax())
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

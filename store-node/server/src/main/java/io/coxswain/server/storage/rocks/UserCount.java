@@ -6,7 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// A reference count for the native database. Closing waits for all current users and rejects new
 /// ones, so that freed native memory is never accessed.
 final class UserCount {
-  /// Added when closing begins: the sum stays negative for any number of users.
+  /// The offset that is added to the count when closing begins. It keeps the count negative for any
+  /// number of users.
   private static final int CLOSING = Integer.MIN_VALUE / 2;
 
   private final AtomicInteger users = new AtomicInteger();

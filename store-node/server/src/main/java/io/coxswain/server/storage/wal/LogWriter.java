@@ -136,8 +136,8 @@ public final class LogWriter implements Lane<LogCommand> {
       long bytes = log.sync();
       observer.onSync(clock.nanoTime() - start, bytes);
     }
-    // A commit index for these entries will arrive soon. Setting its fsync deadline in advance
-    // means that it need not wake this lane.
+    // Raft will soon send the commit index for these entries. Its fsync deadline is set in advance,
+    // so that its arrival need not wake this lane.
     syncAtNanos = mustSync ? clock.nanoTime() + SYNC_DELAY_NANOS_MAX : Long.MAX_VALUE;
     mustSync = false;
     syncedSequence = writtenSequence;

@@ -5,7 +5,7 @@ import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.util.List;
 
-/// A WAL, ours or etcd's, that is read without any change to its files.
+/// Reads a WAL of Coxswain or etcd without changing its files.
 public final class ReadOnlyLog {
   private final Disk disk;
   private final String directory;

@@ -28,8 +28,8 @@ final class SegmentInput {
   /// The maximum size of a record's type, CRC and data length fields.
   private static final int RECORD_HEAD_BYTES_MAX = 32;
 
-  /// For comparing whole blocks with zero. Every start checks the unused part of the last segment,
-  /// which would be slow byte by byte.
+  /// A block of zeros for bulk comparison. Every startup checks that the unused part of the last
+  /// segment is zero, which would be slow byte by byte.
   private static final byte[] ZEROS = new byte[4096];
 
   private final Disk.File file;

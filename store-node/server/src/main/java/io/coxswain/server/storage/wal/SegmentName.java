@@ -37,7 +37,7 @@ record SegmentName(long sequence, long firstIndex) implements Comparable<Segment
     return segments;
   }
 
-  /// Empty if this isn't the name of a segment.
+  /// Parses a segment's file name. Returns empty for any other name.
   static Optional<SegmentName> parse(String fileName) {
     Matcher matcher = FORM.matcher(fileName);
     return matcher.matches()

@@ -22,7 +22,8 @@ final class SegmentOutput {
   /// The size of one preallocation. On a slow disk (50 MB/s) it adds 5 ms to one fsync in hundreds.
   static final int PREALLOCATE_BYTES = 256 << 10;
 
-  /// Frame length, record tags and lengths, entry tags and numbers: at most 8 + 19 + 38.
+  /// An upper bound on the bytes before an entry's payload: 8 for the frame length, 19 for the
+  /// record's fields and 38 for the entry's fields.
   private static final int HEADER_BYTES_MAX = 80;
 
   private static final int FRAME_BYTES = Long.BYTES;

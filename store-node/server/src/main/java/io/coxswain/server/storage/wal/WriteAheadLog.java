@@ -256,7 +256,7 @@ public final class WriteAheadLog implements Closeable {
     }
   }
 
-  /// Whether something was appended that isn't synced.
+  /// Whether there are records or a hard state that have not been fsynced.
   public boolean hasUnsynced() {
     return unsynced;
   }

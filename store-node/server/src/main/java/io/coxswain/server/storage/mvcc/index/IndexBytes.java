@@ -53,7 +53,8 @@ public final class IndexBytes {
     return LEAF_BYTES + memory.heapFootprint(keyLength);
   }
 
-  /// Returns the memory of one key. It is sized as an array, because a long key has its own leaf.
+  /// Returns the memory of one key. The key is counted as a separate array, because a long key has
+  /// its own leaf.
   private long bytesPerKey(int keyLength) {
     return memory.heapFootprint(keyLength) + OVERHEAD;
   }

@@ -19,10 +19,11 @@ final class Inner implements KeyNode {
   private int size;
   private KeyNode[] children;
 
-  /// `separators[i]`, i > 0: greater than every key below child i-1, not greater than any below child i.
+  /// For i > 0, `separators[i]` is greater than every key in the subtree of child i - 1, and at
+  /// most the smallest key in the subtree of child i.
   private byte[][] separators;
 
-  /// `counts[i]` = `children[i].keys()`, so that ranks need not touch the children.
+  /// The key count of each child, so that computing a rank need not access the children.
   private int[] counts;
 
   private int keys;

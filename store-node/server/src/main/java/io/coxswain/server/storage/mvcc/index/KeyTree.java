@@ -62,7 +62,7 @@ public final class KeyTree {
     return rank + (position < 0 ? -position - 1 : position);
   }
 
-  /// How many keys the span holds.
+  /// Returns the number of keys in a range.
   public int count(KeyRange span) {
     int below = rank(span.fromBytes());
     byte @Nullable [] to = span.toBytes();
@@ -70,7 +70,7 @@ public final class KeyTree {
     return Math.max(0, upTo - below);
   }
 
-  /// Walks the keys of a span in order.
+  /// Returns a cursor over the keys of a range, in key order.
   public Walk walk(KeyRange span) {
     return new Walk(root, span);
   }
@@ -129,7 +129,7 @@ public final class KeyTree {
         level--;
       }
       if (level < 0) {
-        position--; // stay at the end when asked again
+        position--; // stay on the last key, so that further calls also return false
         return false;
       }
       KeyNode node = path[level].child(++positions[level]);
