@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Parses and validates raw [Settings] into a [NodeConfig].
 final class ConfigParser {
-  /// Above this etcd warns: recovery of a lost member gets slow.
+  /// A larger quota causes a warning, as in etcd, because replacing a lost member gets slow.
   private static final long QUOTA_BYTES_ADVISED_MAX = 8L << 30;
 
   private static final Duration PROGRESS_INTERVAL_MIN = Duration.ofMillis(100);

@@ -36,7 +36,7 @@ public enum FeatureGate {
     return Arrays.stream(values()).filter(gate -> gate.gateName.equals(name)).findFirst();
   }
 
-  /// Its name in `--feature-gates`.
+  /// The gate's name in `--feature-gates`.
   public String gateName() {
     return gateName;
   }

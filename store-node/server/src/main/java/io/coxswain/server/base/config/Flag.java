@@ -353,7 +353,7 @@ enum Flag {
       "Path to a YAML configuration file. If set, all other flags and environment"
           + " variables are ignored.");
 
-  /// Heading in the help.
+  /// The section of the `--help` output that lists a flag.
   enum Group {
     MEMBER,
     CLUSTERING,
@@ -393,7 +393,7 @@ enum Flag {
     return Optional.ofNullable(BY_KEY.get(key));
   }
 
-  /// The name without dashes in front, as in the file.
+  /// The flag's name without leading dashes, as written in the configuration file.
   String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

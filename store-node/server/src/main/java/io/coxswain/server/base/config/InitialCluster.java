@@ -57,7 +57,8 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     return members;
   }
 
-  /// Returns the named member's peer URLs. Call it only when the list is needed.
+  /// Returns the named member's peer URLs. This throws the deferred parse error, so do not call it
+  /// for a member that ignores `--initial-cluster`.
   ///
   /// @throws ConfigRefused if the list is invalid or does not contain the name
   public List<URI> requireMember(String name) {

@@ -3,7 +3,7 @@ package io.coxswain.server.base.config;
 import java.io.IOException;
 import java.util.Optional;
 
-/// The access to the host that parsing the configuration needs.
+/// Gives the configuration parser access to the host's files and IP address.
 public interface Machine {
   /// Reads a whole text file.
   String read(String path) throws IOException;

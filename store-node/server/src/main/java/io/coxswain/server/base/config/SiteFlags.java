@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// Reads `--site` and `--site-role`.
 final class SiteFlags {
-  /// A DNS label, so that it can be part of host and pod names.
+  /// A site name must be a DNS label, so that it can be part of host and pod names.
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
   private SiteFlags() {}

@@ -52,9 +52,9 @@ final class TlsFlags {
     this.dataDir = dataDir;
   }
 
-  /// TLS for clients.
+  /// Reads the TLS settings for client connections.
   ///
-  /// @param listening URLs for clients, of any kind
+  /// @param listening the client, client HTTP and metrics listen URLs
   TlsSettings clients(List<URI> listening) {
     Optional<KeyPair> given = serverKeyPair(CERT_FILE, KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(AUTO_TLS, given, listening);
@@ -79,7 +79,6 @@ final class TlsFlags {
         protocols());
   }
 
-  /// TLS for peers.
   TlsSettings peers(List<URI> listening) {
     Optional<KeyPair> given = serverKeyPair(PEER_CERT_FILE, PEER_KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(PEER_AUTO_TLS, given, listening);
@@ -120,7 +119,8 @@ final class TlsFlags {
     }
   }
 
-  /// Empty if a certificate is given, or none is needed.
+  /// Describes the self-signed certificate to generate. Returns empty if auto-TLS is off, a
+  /// certificate is given, or no URL uses TLS.
   private Optional<SelfSigned> selfSigned(
       Flag wanted, Optional<KeyPair> given, List<URI> listening) {
     List<String> hosts =

@@ -26,7 +26,7 @@ public sealed interface TokenSettings {
   /// No tokens are issued, so clients authenticate with certificates.
   record None() implements TokenSettings {}
 
-  /// Default of `ttl`.
+  /// The default value of the JWT option `ttl`.
   Duration JWT_TTL = Duration.ofMinutes(5);
 
   Set<String> METHODS =

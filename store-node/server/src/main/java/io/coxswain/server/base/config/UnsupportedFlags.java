@@ -62,7 +62,7 @@ final class UnsupportedFlags {
     return Optional.ofNullable(BY_KEY.get(key));
   }
 
-  /// All names, sorted.
+  /// The names of all unsupported flags, sorted.
   static Iterable<String> keys() {
     return BY_KEY.keySet();
   }

@@ -34,13 +34,13 @@ final class YamlText {
 
   private YamlText() {}
 
-  /// The first document; an empty section if there is none.
+  /// Parses the first YAML document of the text. Returns an empty section if there is none.
   ///
-  /// @throws IllegalArgumentException if it is malformed or too large, with the reason
+  /// @throws IllegalArgumentException if the document is malformed or too large
   static YamlValue parse(String text) {
     try {
-      // The nodes of a dense file take several hundred times its size, so count before building
-      // them.
+      // SnakeYAML's node tree can take several hundred times the file's size in memory, so count
+      // the nodes before building the tree.
       Iterable<Event> events = new Yaml().parse(new StringReader(text));
       requireAtMost(
           Streams.stream(events)

@@ -36,7 +36,8 @@ public final class RequestFailed extends RuntimeException {
     return new RequestFailed(closest, closest.text() + ": " + advice);
   }
 
-  /// Starts an operation. A rejection that `start` throws becomes a failed future, like one that comes later.
+  /// Starts an asynchronous operation. If `start` throws a rejection, returns a failed future, so
+  /// that callers handle synchronous and asynchronous rejections alike.
   public static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> start) {
     try {
       return start.get();

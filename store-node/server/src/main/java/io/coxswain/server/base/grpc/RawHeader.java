@@ -5,7 +5,7 @@ import io.grpc.Metadata;
 
 /// Reads a text header as the bytes that the client sent. gRPC's public API decodes them as ASCII.
 public final class RawHeader {
-  /// etcd's Go client sends it with every call.
+  /// The header that etcd's Go client sends with every call.
   public static final Metadata.Key<byte[]> CLIENT_API_VERSION = named("client-api-version");
 
   private RawHeader() {}

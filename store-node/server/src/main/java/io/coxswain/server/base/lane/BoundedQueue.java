@@ -37,7 +37,8 @@ final class BoundedQueue<E> {
     return true;
   }
 
-  /// The oldest element, null if none is ready. Consumer only.
+  /// Removes and returns the oldest element, or null if none is ready. Only the consumer thread may
+  /// call this.
   @Nullable E poll() {
     long position = head.get();
     int slot = (int) position & mask;
@@ -49,7 +50,7 @@ final class BoundedQueue<E> {
     return element;
   }
 
-  /// Whether nothing is ready to be polled. Consumer only.
+  /// Whether no element is ready to be polled. Only the consumer thread may call this.
   boolean isEmpty() {
     return slots.get((int) head.get() & mask) == null;
   }

@@ -9,7 +9,8 @@ public interface Mailbox<E> {
   /// caller must then fail its client's request or drop the event.
   boolean offer(E event);
 
-  /// As [#offer], for an event that can wait for the lane's next deadline. A lane without a deadline takes it at once.
+  /// Like [#offer], but the event may wait until the lane's next deadline. A lane that has no
+  /// deadline is woken immediately.
   default boolean offerDeferred(E event) {
     return offer(event);
   }

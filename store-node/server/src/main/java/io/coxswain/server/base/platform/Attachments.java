@@ -97,7 +97,8 @@ final class Attachments extends SimpleFileVisitor<Path> {
     return FileVisitResult.CONTINUE;
   }
 
-  /// The walk follows no links, so only the parents of its start need to be resolved.
+  /// Looks up the real path in the mount table. The tree walk follows no symbolic links, so only
+  /// the ancestors of its start directory need to be resolved.
   private boolean isMountPoint(Path path) {
     return mountPoints.contains(realParent.resolve(parent.relativize(path)).toString());
   }

@@ -22,7 +22,7 @@ public final class ScratchDirectory implements Closeable {
   private final Path path;
   private final DataDirectoryLock lock;
 
-  /// Also deletes this user's abandoned directories in `parent`.
+  /// Creates and locks a directory in `parent`, and deletes this user's abandoned ones there.
   public ScratchDirectory(Path parent) throws IOException {
     this.parent = parent;
     path = Files.createTempDirectory(parent, PREFIX);
@@ -46,7 +46,7 @@ public final class ScratchDirectory implements Closeable {
         }
       }
     } catch (IOException | StoreFault _) {
-      // Another process is using or deleting it.
+      // Another process is using or deleting the directory.
     }
   }
 

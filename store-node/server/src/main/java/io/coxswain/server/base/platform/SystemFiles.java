@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// Files of this machine.
+/// Reads files from the host's file system, up to a size limit.
 public final class SystemFiles implements HostFiles {
   /// The default size limit, several times that of any configuration file, CA bundle or typical
   /// CRL.

@@ -38,7 +38,7 @@ record Authorities(List<X509Certificate> valid, List<X509Certificate> invalid) {
         && invalid.stream().noneMatch(one -> isValid(one, now));
   }
 
-  /// Empty if no CA is valid.
+  /// Returns a trust manager for the valid CAs, or empty if no CA is valid.
   Optional<X509ExtendedTrustManager> trustManager() throws GeneralSecurityException, IOException {
     if (valid.isEmpty()) {
       return Optional.empty();

@@ -55,7 +55,8 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    // With the engine, the JDK would limit the signatures of CAs to those that BoringSSL offers.
+    // Do not pass the engine: the JDK would then limit the CAs' signature algorithms to those that
+    // BoringSSL offers.
     verify(causes(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(chain, authType));
   }
 

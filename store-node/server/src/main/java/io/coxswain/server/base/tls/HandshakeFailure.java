@@ -155,7 +155,8 @@ record HandshakeFailure(
             own.getNotAfter().toInstant());
   }
 
-  /// BoringSSL's texts begin with codes: `error:100000b8:SSL routines:OPENSSL_internal:NO_SHARED_CIPHER`.
+  /// Removes the codes that precede a BoringSSL message, as in `error:100000b8:SSL
+  /// routines:OPENSSL_internal:NO_SHARED_CIPHER`.
   private static String lastField(String message) {
     return message.replaceFirst(".*OPENSSL_internal:", "");
   }

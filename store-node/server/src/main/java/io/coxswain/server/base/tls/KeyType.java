@@ -18,7 +18,7 @@ enum KeyType {
 
   private static final int RSA_BITS_MIN = 1024;
 
-  /// Empty if the certificate has another type of key.
+  /// Returns the type of the certificate's key, or empty if that type is not supported.
   static Optional<KeyType> of(X509Certificate certificate) {
     return switch (certificate.getPublicKey()) {
       case RSAPublicKey rsa

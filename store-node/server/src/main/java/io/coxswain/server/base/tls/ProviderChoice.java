@@ -16,7 +16,8 @@ import java.time.Duration;
 final class ProviderChoice {
   private static final int HOSTS_MAX = 256;
 
-  /// How long a failed host gets the JDK. It exceeds gRPC's maximum reconnect backoff.
+  /// How long a host's connections use the JDK provider after a failed handshake. This exceeds
+  /// gRPC's maximum reconnect backoff.
   private static final Duration REMEMBERED = Duration.ofMinutes(5);
 
   private final RecentKeys failedHosts;

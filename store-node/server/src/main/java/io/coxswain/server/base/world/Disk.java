@@ -55,7 +55,7 @@ public interface Disk {
     return List.of();
   }
 
-  /// Whether `path` itself is a mount point or a symbolic link.
+  /// Returns the mount point or symbolic link at `path` itself, or empty if `path` is neither.
   default Optional<Attachment> attachmentAt(String path) throws IOException {
     return attachments(path).stream().filter(found -> found.path().equals(path)).findFirst();
   }

@@ -56,7 +56,7 @@ public record Endpoint(String host, int port) {
     return usable ? Optional.of(new Endpoint(host, port)) : Optional.empty();
   }
 
-  /// `http://host:port`.
+  /// Returns this endpoint as the URL `http://host:port`.
   public URI toUrl() {
     return URI.create(
         "http://%s:%d".formatted(host.contains(":") ? "[%s]".formatted(host) : host, port));
