@@ -82,8 +82,8 @@ final class AppendEntriesHandler {
       return;
     }
     if (index > core.log.lastIndex()) {
-      // The disk has lost acknowledged entries. Committing them anyway would be worse, so record
-      // the loss and let the caller decide whether to stop.
+      // The disk has lost entries that this member acknowledged. Do not advance the commit index
+      // past the end of the log. Record the loss, and let the caller decide whether to stop.
       core.lostIndex = index;
       core.countIgnored();
       return;

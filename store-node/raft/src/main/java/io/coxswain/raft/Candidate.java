@@ -1,6 +1,7 @@
 package io.coxswain.raft;
 
-/// Asks for votes in its own term (thesis 3.4). Its own vote counts once it is on disk.
+/// The candidate role: requests votes in the current term (thesis 3.4). The candidate's own vote
+/// counts once that vote is on disk.
 final class Candidate extends Candidacy {
   /// Whether this election is a leader transfer, in which voters ignore recent contact with the
   /// leader.

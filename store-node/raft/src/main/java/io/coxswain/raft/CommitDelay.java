@@ -6,16 +6,19 @@ package io.coxswain.raft;
 /// It delays only while most commits are soon followed by a proposal. With sparse writes, a delay
 /// would slow down watchers and save no message.
 final class CommitDelay {
-  /// Keeps the delay within 2 ms, even though timers fire slightly late.
+  /// The longest delay of an announcement. It is below 2 ms so that a timer that fires slightly
+  /// late still meets that limit.
   private static final long WAIT_NANOS = 1_800_000;
 
   private static final int SCORE_TO_WAIT = 4;
   private static final int SCORE_MAX = 8;
 
-  /// Rises when a proposal follows a commit within [#WAIT_NANOS], and falls when it comes later.
+  /// Measures whether delaying is worthwhile. The score rises when a proposal follows a commit
+  /// within [#WAIT_NANOS], and falls when the proposal comes later.
   private int score;
 
-  /// [#WAIT_NANOS] after the first commit since the last proposal.
+  /// The time by which a proposal must arrive to raise the score: [#WAIT_NANOS] after the first
+  /// commit since the last proposal.
   private long proposalExpectedNanos = Deadline.NEVER;
 
   private long deadlineNanos = Deadline.NEVER;

@@ -24,7 +24,8 @@ final class Follower implements Role {
   /// The leader of this term, or [MemberId#NONE] until it has sent a message.
   private long leader;
 
-  /// When the leader was heard last, or when waiting for one began.
+  /// The time of the last message from the leader, or the time at which this member began to wait
+  /// for a leader.
   private long heardNanos;
 
   /// This member's random share of the election jitter, in 1/65536ths.

@@ -17,10 +17,12 @@ public sealed interface Input {
     }
   }
 
-  /// [RaftNode#nextDeadlineNanos()] has passed (or may have; an early one does nothing).
+  /// Fires the timers that are due. Send it at [RaftNode#nextDeadlineNanos()]. An early tick has no
+  /// effect.
   record Tick() implements Input {}
 
-  /// Appends all payloads in one batch, or none. Answered in [Ready#proposals()].
+  /// Proposes a batch of payloads, of which all or none are appended. The result appears in
+  /// [Ready#proposals()].
   record Propose(List<Payload> payloads) implements Input {
     public Propose {
       payloads = List.copyOf(payloads);
@@ -28,15 +30,15 @@ public sealed interface Input {
     }
   }
 
-  /// Proposes one membership change. Answered in [Ready#proposals()].
+  /// Proposes one membership change. The result appears in [Ready#proposals()].
   record ProposeConfChange(ConfChange change) implements Input {
     public ProposeConfChange {
       requireNonNull(change, "change is null");
     }
   }
 
-  /// Asks for an index at which a read is linearizable; `requestId` is the caller's, fresh each time.
-  /// Answered in [Ready#readStates()] or [Ready#droppedReads()].
+  /// Requests the index for a linearizable read. The caller chooses a unique `requestId`. The
+  /// result appears in [Ready#readStates()] or [Ready#droppedReads()].
   record ReadIndex(long requestId) implements Input {}
 
   /// Hard state and entries of every [Ready] up to and including the one numbered `sequence` are on disk.
@@ -85,7 +87,8 @@ public sealed interface Input {
   /// is another voter.
   record StepDown(long successor) implements Input {}
 
-  /// Campaign at once, as if the election timer had run out. For tests, tools and single members.
+  /// Starts a campaign immediately, as if the election timer had expired. Tests, tools and
+  /// single-member clusters use it.
   record Campaign() implements Input {}
 
   /// A message to `peer` was lost, as far as the transport can tell.

@@ -310,9 +310,9 @@ final class Leader implements Role {
     addRead(core.id(), requestId);
   }
 
-  /// Handles a follower's ReadIndex request. It carries this term and was sent after its reads
-  /// arrived, so it counts as that follower's heartbeat response. If the two members are a quorum,
-  /// no round is needed.
+  /// Handles a follower's ReadIndex request. The request carries the current term and was sent
+  /// after the follower's reads arrived, so it confirms leadership as a heartbeat response would.
+  /// If the leader and this follower form a quorum, no heartbeat round is needed.
   private void handleReadRequest(Peer peer, long requestId) {
     if (gate.ownTermCommitted() && peers.isQuorumWith(peer)) {
       reads.reply(peer.id, requestId, core.log.commit());

@@ -71,7 +71,7 @@ final class LeaderTempo {
     epochAdopted = false;
   }
 
-  /// A quorum has answered a heartbeat that was sent `roundTripNanos` ago.
+  /// Records that a quorum has acknowledged a heartbeat that was sent `roundTripNanos` ago.
   void recordQuorumRoundTrip(long roundTripNanos) {
     quorumRttNanos = Math.max(roundTripNanos, quorumRttNanos - quorumRttNanos / 8);
     if (2 * roundTripNanos + heartbeatNanos <= electionNanos) {

@@ -76,7 +76,7 @@ public sealed interface Message {
       entries = List.copyOf(entries);
     }
 
-    /// An append that the follower responds to.
+    /// Creates an append that requires a response from the follower.
     public Append(
         long from,
         long to,
@@ -99,7 +99,8 @@ public sealed interface Message {
   record AppendReply(
       long from, long to, long term, long index, boolean rejected, long hintIndex, long hintTerm)
       implements Message {
-    /// The log is on disk and equal to the leader's up to `index`.
+    /// Creates a response that says the follower's log is durable and matches the leader's up to
+    /// `index`.
     public static AppendReply accepted(long from, long to, long term, long index) {
       return new AppendReply(from, to, term, index, false, 0, 0);
     }
@@ -128,7 +129,7 @@ public sealed interface Message {
   record HeartbeatReply(long from, long to, long term, long round, long timingEpoch)
       implements Message {}
 
-  /// A snapshot whose data has already arrived by other means is offered for installation.
+  /// Asks a follower to install a snapshot whose data has already been transferred separately.
   record InstallSnapshot(long from, long to, long term, SnapshotMeta meta) implements Message {}
 
   /// Tells a follower to campaign at once, for a leader transfer (thesis 3.10).

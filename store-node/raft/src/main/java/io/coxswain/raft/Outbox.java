@@ -25,7 +25,7 @@ final class Outbox {
     messagesAfterPersist.add(message);
   }
 
-  /// Makes all messages collected so far wait for the disk.
+  /// Holds back all messages collected so far until the next [Ready] is persisted.
   void deferAll() {
     messagesAfterPersist.addAll(messagesNow);
     messagesNow.clear();

@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 /// Content of an entry.
 public sealed interface Payload {
-  /// Bytes of user data in it, for the byte bounds of batches and queues.
+  /// The size of the payload's user data, which counts against the byte limits of batches and
+  /// queues.
   int sizeBytes();
 
   /// A new leader's first entry, a no-op that lets it commit the entries of earlier terms.

@@ -2,7 +2,7 @@ package io.coxswain.raft;
 
 import io.coxswain.raft.progress.Progress;
 
-/// A leader's record of one other member: its log ([Progress]) and its signs of life.
+/// The leader's record of one other member: its replication [Progress] and when it last responded.
 final class Peer {
   final long id;
   final Progress progress;
@@ -13,7 +13,7 @@ final class Peer {
 
   private boolean everHeard;
 
-  /// Newest heartbeat round it has answered, and when that round was sent.
+  /// The newest heartbeat round that the peer has acknowledged, and the send time of that round.
   private long ackedRound;
 
   private long ackedSentNanos;
@@ -25,7 +25,8 @@ final class Peer {
   /// heartbeat interval.
   private long appendNanos;
 
-  /// A request at the peer is waiting to learn that this index is committed.
+  /// The highest index whose commit a request on the peer is waiting for. The leader announces that
+  /// commit without delay.
   private long awaitedIndex;
 
   Peer(long id, Progress progress, long nowNanos) {
@@ -49,7 +50,7 @@ final class Peer {
     return nowNanos - heardNanos;
   }
 
-  /// Whether anything was heard from it within `windowNanos`.
+  /// Whether the leader has received a message from the peer within `windowNanos`.
   boolean isRecentlyActive(long nowNanos, long windowNanos) {
     return silenceNanos(nowNanos) < windowNanos;
   }

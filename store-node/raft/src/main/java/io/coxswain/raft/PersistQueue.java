@@ -45,7 +45,7 @@ final class PersistQueue {
     return persistedIndex;
   }
 
-  /// Whether a crash now would bring this member back in `term` or later.
+  /// Whether the term on disk is at least `term`.
   boolean isTermDurable(long term) {
     return durableTerm >= term;
   }
@@ -54,7 +54,8 @@ final class PersistQueue {
     return durableTerm == term && durableVote == vote;
   }
 
-  /// Demands an fsync of the current commit index, which otherwise needs none.
+  /// Requests an fsync of the current commit index. A change of the commit index alone is normally
+  /// not fsynced.
   void syncCommit() {
     commitSequence = NEXT_BATCH;
   }
@@ -77,7 +78,7 @@ final class PersistQueue {
     }
   }
 
-  /// Every batch up to and including `sequence` is on disk.
+  /// Records that every batch up to and including `sequence` is on disk.
   void completed(long sequence) {
     if (sequence >= commitSequence) {
       commitSequence = 0;

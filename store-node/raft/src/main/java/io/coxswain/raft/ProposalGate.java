@@ -17,7 +17,7 @@ final class ProposalGate {
   private long timingChangeIndex;
   private long uncommittedBytes;
 
-  /// The entry that removes one of two voters, or 0.
+  /// The index of the entry that removes a voter from a two-voter cluster, or 0 if there is none.
   private long pairRemovalIndex;
 
   /// @param ownTermIndex the index of the first entry of the leader's term
@@ -49,8 +49,9 @@ final class ProposalGate {
         && change.memberId() == core.id();
   }
 
-  /// The highest index that this leader may commit. The remaining voter of two must commit the
-  /// removal itself: if it missed the commit, it would wait for the vote of a member that is gone.
+  /// The highest index that this leader may commit. A leader that is being removed from a two-voter
+  /// cluster leaves the commit of that removal to the other voter. Otherwise that voter could miss
+  /// the commit, and wait forever for the removed member's vote.
   long commitMax() {
     return leavesOneVoter() ? pairRemovalIndex - 1 : Long.MAX_VALUE;
   }
@@ -89,8 +90,9 @@ final class ProposalGate {
     }
   }
 
-  /// If the remaining voter of two misses the commit of the other's removal, it still needs that member's vote. A removed member with a
-  /// longer log would refuse it, and never start an election itself. So nothing is appended until the removal has committed.
+  /// Rejects commands while the removal of one of two voters is uncommitted. If the remaining voter
+  /// misses that commit, it still needs the removed member's vote. A removed member with a longer
+  /// log would refuse the vote, and would never start an election itself.
   private Optional<Reason> commandRefusal() {
     return pairRemovalIndex > core.log.commit() ? Optional.of(Reason.NOT_READY) : Optional.empty();
   }

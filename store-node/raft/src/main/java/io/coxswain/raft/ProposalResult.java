@@ -26,7 +26,8 @@ public sealed interface ProposalResult {
     TRANSFERRING,
     /// Too many bytes are uncommitted or not yet on disk. Retry later.
     FULL,
-    /// The leader hasn't committed an entry of its own term yet, or the removal of one of two voters; try again in a moment.
+    /// The leader has not committed an entry of its own term yet, or the removal of one of two
+    /// voters is uncommitted. Retry shortly.
     NOT_READY,
     /// A membership change is under way; only one at a time.
     PENDING_CONF_CHANGE,

@@ -71,7 +71,7 @@ final class RaftLog {
     return applied;
   }
 
-  /// Term at `index`, -1 if this log doesn't know.
+  /// The term of the entry at `index`, or -1 if the index is outside the log.
   long termAt(long index) {
     return entries.termAt(index);
   }
@@ -102,7 +102,7 @@ final class RaftLog {
     return from <= baseIndex() ? from : entries.lastWithTermAtMost(from, term);
   }
 
-  /// Leader: adds `payload` at the end.
+  /// Appends a new entry with `payload` to the leader's log.
   Entry append(long term, Payload payload) {
     Entry entry = new Entry(term, lastIndex() + 1, payload);
     entries.add(entry);

@@ -105,7 +105,8 @@ public final class RaftNode {
     return core.role() instanceof Leader leader ? leader.peers.quorumContactGapNanos() : 0;
   }
 
-  /// An index that this member has acknowledged, according to a leader's heartbeat, and that was missing from its log; 0 if there was none.
+  /// Detects lost entries. Returns an index that a leader's heartbeat showed this member to have
+  /// acknowledged, but that was missing from the local log. Returns 0 if that has not happened.
   public long lostIndex() {
     return core.lostIndex;
   }

@@ -87,7 +87,8 @@ final class ReadRounds {
     }
   }
 
-  /// Answers a follower, which can serve the read only once it knows `index` to be committed.
+  /// Sends a ReadIndex response to a follower. The follower can serve the read only once it learns
+  /// that `index` is committed, so that commit is announced to it without delay.
   void reply(long to, long requestId, long index) {
     core.outbox.sendNow(new Message.ReadReply(core.id(), to, core.term(), requestId, index));
     Peer peer = peers.get(to);

@@ -138,7 +138,7 @@ public final class Progress {
     become(ProgressState.PROBE);
   }
 
-  /// The follower needs a snapshot at `minimumIndex` or later.
+  /// Switches to SNAPSHOT, because the follower needs a snapshot at `minimumIndex` or later.
   public void becomeSnapshot(long minimumIndex) {
     become(ProgressState.SNAPSHOT);
     pendingSnapshot = minimumIndex;
@@ -156,7 +156,7 @@ public final class Progress {
     probeSent = true;
   }
 
-  /// A probe may have been lost: allow another one.
+  /// Allows another probe to be sent, because the previous one may have been lost.
   public void allowProbe() {
     probeSent = false;
   }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
-/// Majorities: of `n` voters, `n / 2 + 1`.
+/// Majority arithmetic. A quorum of `n` voters has `n / 2 + 1` members.
 public final class Quorum {
   private Quorum() {}
 
@@ -13,8 +13,10 @@ public final class Quorum {
     return voters / 2 + 1;
   }
 
-  /// The largest value that a quorum of `voters` has reached, given what each of them has reached. With
-  /// no voters nothing is reached: [Long#MIN_VALUE].
+  /// Returns the highest value, such as a match index, that a quorum of `voters` has reached.
+  /// Returns [Long#MIN_VALUE] if there are no voters.
+  ///
+  /// @param reached maps a voter's ID to its value
   public static long reachedBy(List<Long> voters, LongUnaryOperator reached) {
     int count = voters.size();
     if (count == 0) {
