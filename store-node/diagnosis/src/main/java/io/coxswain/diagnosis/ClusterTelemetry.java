@@ -50,7 +50,8 @@ public record ClusterTelemetry(
     return site(id).getRole() == Site.Role.TIE_BREAKER;
   }
 
-  /// The tie-breakers, if the other voters that can be reached from here form a quorum.
+  /// The tie-breakers that the quorum does not need: all of them if the other voters that this
+  /// member reaches form a quorum, and otherwise none.
   List<Long> spareTieBreakers() {
     long others = voters.stream().filter(id -> !isTieBreaker(id) && isLiveVoter(id)).count();
     return others > voters.size() / 2

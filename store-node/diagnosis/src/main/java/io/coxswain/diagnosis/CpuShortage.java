@@ -66,7 +66,8 @@ record CpuShortage(Telemetry measured, Limits limits) {
         Math.max(host.getCpuPressure(), host.getRunQueueShare()));
   }
 
-  /// Throttling and steal time do not reliably show as run-queue delay.
+  /// Whether the member loses CPU to throttling or steal time, which do not reliably show as
+  /// run-queue delay.
   boolean bypassesRunQueue() {
     return isThrottled() || hasHighStealTime();
   }

@@ -12,7 +12,8 @@ import java.util.Optional;
 record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, long unixMillis) {
   private static final long BEGIN_MILLIS = 6000;
 
-  /// Allows time for the DNS records and connections of a newly started member.
+  /// The delay before a `OneWayPath` finding is raised. It allows time for the DNS records and
+  /// connections of a newly started member.
   private static final long PATH_BEGIN_MILLIS = 20_000;
 
   /// Catch-all causes wait longer, because the evidence for a specific cause can lag. When latency
@@ -57,8 +58,9 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
 
   private Optional<Finding> keepOrClear(
       Cause cause, Finding old, Optional<Finding> beyond, Optional<Finding> near) {
-    // The planner raises the timeouts only for delays above the normal threshold. With the lower
-    // threshold, the finding would never clear.
+    // Use the normal threshold for a finding that timeout tuning can resolve. The planner raises
+    // the timeouts only for delays above that threshold, so under the lower one the finding would
+    // never clear.
     boolean retimed = cause.isMitigatedByLongerTimeout() && before.getEpoch() != next.getEpoch();
     boolean exact =
         retimed || (cause.isMitigatedByLongerTimeout() && next.getPolicy().getAutomatic());

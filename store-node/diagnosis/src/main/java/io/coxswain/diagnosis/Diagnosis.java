@@ -42,7 +42,8 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         && plan.getTarget().getElectionMillis() <= limits.electionMillis();
   }
 
-  /// Long queues and late responses are reported only if nothing else explains them.
+  /// Whether `cause` accounts for `effect`, which is then not reported. Long queues and late
+  /// responses are reported only if no other symptom explains them.
   private static boolean explains(Symptom cause, Symptom effect) {
     if (!cause.harmful() || cause.cause().compareTo(effect.cause()) >= 0) {
       return false;
@@ -54,7 +55,8 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
             && effect.members().containsAll(cause.members()));
   }
 
-  /// A round trip is the same in both directions, so its two measurements make one finding.
+  /// Names the member or link that has the symptom. For a round-trip symptom the names are sorted,
+  /// so that both directions of a link produce one finding.
   private String culprit(Symptom symptom) {
     Stream<String> names = symptom.members().stream().map(cluster::name);
     return (ROUND_TRIP_CAUSES.contains(symptom.cause()) ? names.sorted() : names)
@@ -141,7 +143,8 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         : "the leader does not raise the timeouts for it; its target is " + timing;
   }
 
-  /// The planner tolerates near misses that cost no election, so its target may not end the finding.
+  /// Formats timeouts that are long enough to clear the finding. The planner's target may be too
+  /// short for that, because the planner tolerates delays that cause no election.
   private String sufficient(Symptom symptom, Limits limits) {
     long election =
         Math.max(plan.getTarget().getElectionMillis(), Ladder.electionAtLeast(symptom.size()));

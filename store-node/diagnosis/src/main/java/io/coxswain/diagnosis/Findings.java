@@ -25,7 +25,8 @@ public record Findings(
   /// disk, CPU or network.
   public static final int MANY_WRITES = 200;
 
-  /// A finding lasts until its measurement is below this share of the limit.
+  /// An active finding stays active until its measurement falls below this fraction of the
+  /// threshold.
   private static final double LASTING_SCALE = 0.8;
 
   /// All findings of an assessment, the harmful ones first.

@@ -36,7 +36,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// Shorter waits for a CPU are not recorded.
   private static final double WAIT_MILLIS_MIN = 20;
 
-  /// An fsync, an echo or a garbage collection wakes several threads in turn, and each of them waits for a CPU.
+  /// The number of consecutive CPU waits assumed for one task. An fsync, a probe's echo or a
+  /// garbage collection wakes several threads in turn, and each of them waits for a CPU.
   private static final double WAITS_IN_A_ROW = 3;
 
   /// The thread that measures the run-queue delay sleeps this long between two waits.
@@ -44,7 +45,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   private static final double RUN_QUEUE_SHARE_CAP = 0.99;
 
-  /// The most wake-ups that even the fastest fsync needs.
+  /// An upper bound on the thread wake-ups, and so the CPU waits, within the fastest fsync.
   private static final double WAITS_PER_SYNC = 5;
 
   /// Delays up to this age are compared with the last minute's pauses. It is less than a minute
@@ -61,7 +62,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return new HostEvidence(measured, limits, true);
   }
 
-  /// The evidence for recurring delays. A pause that ended well before them does not explain them.
+  /// Returns a view of the period in which `delays` occurred. If they are recent, only the last
+  /// minute counts, because a pause that ended well before them cannot explain them.
   ///
   /// @param reporter the telemetry that contains the delays
   HostEvidence during(Peaks delays, Telemetry reporter) {
@@ -74,9 +76,13 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return new CpuShortage(measured, limits);
   }
 
-  /// Whether the recurring pauses are waits for a CPU. A process that is frozen or swapped out is not on a run queue, however busy its host
-  /// is. Throttling and steal time do not reliably show on the run queue either, nor do the many safepoints of a JVM that warms up, at
-  /// which one thread waits for the others to get a CPU.
+  /// Whether CPU waits explain the recurring pauses. This compares the pauses with the run-queue
+  /// delay, because a frozen or swapped-out process is not on a run queue, however busy its host
+  /// is.
+  ///
+  /// Any CPU shortage counts as the explanation if the run-queue delay is missing or unreliable. It
+  /// is unreliable under throttling or steal time, and during JVM warm-up, when a thread waits at
+  /// many safepoints for the other threads to get a CPU.
   private boolean cpuExplainsPauses() {
     if (!measured.hasCpuWaits() || cpu().bypassesRunQueue() || measured.getSettling()) {
       return cpu().isPresent();
@@ -124,26 +130,28 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return EXPLAINED_MARGIN * longestPeakMillis(measured.getPauses());
   }
 
-  /// The longest delay of work inside the member that its pauses and its waits for a CPU explain.
+  /// The longest delay that the member's pauses and CPU waits can explain.
   double delayMillis() {
     double waits =
         cpu().isPresent() ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
     return Math.max(pauseMillis(), waits);
   }
 
-  /// The delay that the longest CPU waits explain, or 0 if only the last minute counts. Unlike
-  /// recurring waits, they still explain an older delay after a noisy neighbor has gone.
+  /// The longest delay that the member's longest CPU waits can explain, or 0 in a view of the last
+  /// minute. The longest waits remain on record after a noisy neighbor has gone, so they can
+  /// explain an older delay that the recurring waits cannot.
   double longestWaitsMillis() {
     return lastMinute ? 0 : WAITS_IN_A_ROW * longestPeakMillis(measured.getCpuWaits());
   }
 
-  /// The duration, or 0 if the host explains it.
+  /// Returns `millis`, or 0 if the member's pauses and CPU waits explain a delay of that length.
   double unexplainedMillis(double millis) {
     return millis > delayMillis() ? millis : 0;
   }
 
-  /// The p99 of the last minute's fsyncs, or 0 if the host explains it. The slowest fsyncs meet the longest waits for a CPU, even if those do
-  /// not recur.
+  /// The p99 fsync latency of the last minute, or 0 if pauses or CPU waits explain it. It is
+  /// compared with the longest CPU waits, even non-recurring ones, because those affect the slowest
+  /// fsyncs.
   double syncTailMillis() {
     HostEvidence recent = inLastMinute();
     double waits =

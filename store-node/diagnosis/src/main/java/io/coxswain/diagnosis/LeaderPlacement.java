@@ -10,14 +10,16 @@ import java.util.stream.Stream;
 
 /// Chooses the site of the leader: a preferred one, and otherwise the one with the lowest [WriteLatency] (decision 062).
 public final class LeaderPlacement {
-  /// A transfer interrupts writes, so the gain must be clear and must last.
+  /// The fraction by which a leader transfer must reduce the write latency. A transfer interrupts
+  /// writes, so the gain must be significant and sustained.
   private static final double GAIN_SHARE_MIN = 0.2;
 
   private static final double GAIN_MILLIS_MIN = 5;
   private static final long GAIN_HOLD_MILLIS = 120_000;
   private static final long PREFERENCE_HOLD_MILLIS = 30_000;
 
-  /// Three writes a minute. Fewer do not show where the clients are.
+  /// The lowest write rate that justifies a transfer for latency, about three writes a minute.
+  /// Fewer writes do not show in which site the clients are.
   private static final double WRITES_PER_SECOND_MIN = 0.04;
 
   private final ClusterTelemetry cluster;

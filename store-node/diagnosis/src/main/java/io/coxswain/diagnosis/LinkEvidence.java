@@ -19,7 +19,8 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   /// Delayed acknowledgements alone can raise the kernel's estimate this far.
   private static final double KERNEL_NOISE_MILLIS = 80;
 
-  /// The kernel smooths its round trips, so it shows only a part of each delay.
+  /// The fraction of a delay that TCP's round-trip estimate must show to confirm the delay. The
+  /// kernel smooths that estimate, so it reflects only a part of each delay.
   private static final double KERNEL_SHARE_MIN = 0.33;
 
   /// The network's part of the round trip.
@@ -62,8 +63,9 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     return Math.max(measured.getTcpRtoMillis(), networkRoundTripMillis() + RTO_MARGIN_MILLIS);
   }
 
-  /// The recurring delay of the echoes if the kernel's round trips confirm it, and otherwise 0. A pause as long as the delay still rules
-  /// the network out, because a frozen VM or a preempted thread that holds the socket also delays the kernel.
+  /// The recurring delay of the probe echoes if TCP's round-trip times confirm it, and otherwise 0.
+  /// The result is also 0 if either member paused for as long as the delay, because a frozen VM or
+  /// a preempted thread that holds the socket inflates TCP's round-trip times too.
   double jitterMillis() {
     double delay = delayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
@@ -95,8 +97,9 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     return delay > EXPLAINED_MARGIN * retransmission ? delay : 0;
   }
 
-  /// Whether any link of either member loses messages. Two followers exchange so few that their own loss can read 0 while their echoes are
-  /// late, because a retransmitted echo is not counted.
+  /// Whether any link of either member loses messages. This link's own loss rate is not enough: two
+  /// followers exchange few messages, and retransmitted probe echoes are not counted, so the rate
+  /// can be 0 while loss delays the echoes.
   private boolean hasLossAtEitherEnd() {
     return cluster.links().stream()
         .anyMatch(other ->

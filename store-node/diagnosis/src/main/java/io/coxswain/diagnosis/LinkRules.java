@@ -149,7 +149,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   }
 
   private Optional<Symptom> checkUnexplainedDelay(Link link) {
-    // A host that gets no CPU stops reporting, and its old telemetry does not show why.
+    // Skip the link if either member's telemetry is stale. A member that gets no CPU stops
+    // reporting, and its last telemetry does not show the shortage.
     if (!hasReported(link.from(), link) || !hasReported(link.to(), link)) {
       return Optional.empty();
     }

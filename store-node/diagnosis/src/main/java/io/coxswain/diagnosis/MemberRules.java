@@ -167,7 +167,8 @@ final class MemberRules {
         : Optional.empty();
   }
 
-  /// A member that is short of CPU falls behind under any load, so the load is blamed only if many writes wait.
+  /// Detects long waits in the member's queues. A member that is short of CPU falls behind under
+  /// any load, so it is reported as overloaded only if many writes are waiting.
   private Optional<Symptom> checkBacklog() {
     Peaks backlog = measured.getQueues().getBacklog();
     double wait = cluster.recurringMillis(backlog, id);

@@ -28,13 +28,14 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
   /// which already loads the host.
   private static final long START_MILLIS = 20_000;
 
-  /// On a host that is short of CPU, the JIT compiler can take this long.
+  /// The longest JIT warm-up, which is reached on a host that is short of CPU.
   private static final long WARM_UP_MILLIS_MAX = 3 * ClusterTelemetry.WARM_UP_MILLIS;
 
   /// A series of stalls has ended after this long without one.
   private static final long QUIET_MILLIS = 15_000;
 
-  /// etcd's leader waits up to this long under its default timeout, so clients expect it.
+  /// The shortest time that a leader waits for a quorum under automatic tuning. etcd's leader waits
+  /// up to this long with its default election timeout, so clients tolerate it.
   private static final long QUORUM_WAIT_MILLIS_MIN = 2000;
 
   private static final long QUORUM_WAIT_MILLIS_MAX = 10_000;
@@ -125,7 +126,8 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     return stall.toBuilder().setAgeMillis(stall.getAgeMillis() + millis);
   }
 
-  /// A stall may have grown since it was first reported.
+  /// Updates a known stall from a newer report, because the stall may have grown since it was first
+  /// reported.
   private static WriteStall updated(WriteStall known, WriteStall reported) {
     return known.toBuilder().setKind(reported.getKind()).setMillis(reported.getMillis()).build();
   }

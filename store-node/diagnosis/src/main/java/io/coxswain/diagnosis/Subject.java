@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /// The identity of a finding across rounds: a cause and the member or link that it concerns.
 record Subject(Cause cause, String culprit) {
-  /// Empty if a newer leader reported a cause that this member does not know.
+  /// Returns the subject of a finding, or empty if a leader of a newer release reported a cause
+  /// that this member does not know.
   static Optional<Subject> of(Finding finding) {
     return Arrays.stream(Cause.values())
         .filter(cause -> cause.label().equals(finding.getCause()))

@@ -24,7 +24,8 @@ record ExpectedStall(Stall stall, double perHour) {
 
   private static final long QUIET_INTERVALS = 4;
 
-  /// Keeps the first few stalls of a burst from giving an unlimited rate.
+  /// The shortest period over which a stall rate is computed. Without it, the first few stalls of a
+  /// burst would give an arbitrarily high rate.
   private static final long SPAN_MILLIS_MIN = 15_000;
 
   /// Selects the stalls that belong to an ongoing series. Much shorter stalls are not part of a

@@ -5,14 +5,14 @@ import java.util.stream.LongStream;
 /// The fixed steps to which timeouts are rounded. Without rounding, every measurement would change
 /// the timeouts slightly, and every change costs a Raft entry. Adjacent steps are 20 to 33 % apart.
 public final class Ladder {
-  /// In ascending order.
+  /// The steps of the election timeout, in ascending order.
   private static final long[] ELECTION_MILLIS = {
     300, 400, 500, 650, 800, 1000, 1300, 1600, 2000, 2500, 3200, 4000, 5000, 6500, 8000, 10_000,
     13_000, 16_000, 20_000, 25_000, 32_000, 40_000, 50_000
   };
 
-  /// In ascending order. The steps end at 5 s because an election timeout spans five heartbeats, so
-  /// a leader failure would already go unnoticed for 25 s.
+  /// The steps of the heartbeat interval, in ascending order. They end at 5 s because an election
+  /// timeout spans five heartbeats, so a leader failure would already go unnoticed for 25 s.
   private static final long[] HEARTBEAT_MILLIS = {
     20, 25, 32, 40, 50, 65, 80, 100, 130, 160, 200, 250, 320, 400, 500, 650, 800, 1000, 1300, 1600,
     2000, 2500, 3200, 4000, 5000
@@ -20,17 +20,17 @@ public final class Ladder {
 
   private Ladder() {}
 
-  /// The shortest election timeout on the ladder that is not below `millis`, or the longest of all.
+  /// Rounds `millis` up to a step of the election timeout, or down to the highest step.
   public static long electionAtLeast(double millis) {
     return atLeast(ELECTION_MILLIS, millis);
   }
 
-  /// The shortest heartbeat on the ladder that is not below `millis`, or the longest of all.
+  /// Rounds `millis` up to a step of the heartbeat interval, or down to the highest step.
   static long heartbeatAtLeast(double millis) {
     return atLeast(HEARTBEAT_MILLIS, millis);
   }
 
-  /// The election timeouts on the ladder that are not below `millis`, rising.
+  /// The steps of the election timeout that are at least `millis`, in ascending order.
   static long[] electionsFrom(long millis) {
     return LongStream.of(ELECTION_MILLIS).filter(rung -> rung >= millis).toArray();
   }

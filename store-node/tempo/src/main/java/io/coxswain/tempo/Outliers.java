@@ -21,7 +21,8 @@ final class Outliers {
   /// Hysteresis: an excluded voter is included again only below this fraction of the limit.
   private static final double RETURN_MARGIN = 0.7;
 
-  /// Bounds the search. A cluster of nine voters keeps its quorum without four.
+  /// The most voters that can be excluded, which bounds the search. A cluster of nine voters keeps
+  /// its quorum without four of them.
   private static final int EXCLUDED_MAX = 4;
 
   private Outliers() {}

@@ -25,7 +25,8 @@ final class StallModel {
   /// The duration of a leader change is the median of this many recent changes.
   private static final int CHANGES = 5;
 
-  /// Pre-vote, vote and first commit take a round trip each. The vote takes two fsyncs and the commit one.
+  /// A leader change takes this many round trips and fsyncs. The pre-vote, the vote and the first
+  /// commit take one round trip each. The vote takes two fsyncs, and the commit takes one.
   private static final int STEPS_PER_CHANGE = 3;
 
   /// Caps the fsync latency in the estimated duration of a leader change. A paused member's fsyncs

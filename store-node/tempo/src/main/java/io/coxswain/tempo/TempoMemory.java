@@ -35,7 +35,7 @@ public record TempoMemory(
   /// @param raises the number of increases so far, including the current one
   public record Hold(long lowerAfterMillis, int raises) {
 
-    /// No increase is remembered.
+    /// The initial state, with no earlier increase of the timeouts.
     public static final Hold NONE = new Hold(0, 0);
 
     private static final long FIRST_MILLIS = 30_000;

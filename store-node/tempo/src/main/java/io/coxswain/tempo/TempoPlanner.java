@@ -16,7 +16,8 @@ import java.util.Set;
 ///   allows.
 public final class TempoPlanner {
 
-  /// How long a new cluster is measured before its timeouts go below etcd's defaults, unless stalls ask for that.
+  /// How long a new cluster is measured before its timeouts may go below etcd's defaults. A leader
+  /// that keeps stalling can cause an earlier decrease.
   private static final long OBSERVE_MILLIS = 5 * 60_000;
 
   private static final long DEFAULT_HEARTBEAT_MILLIS = 100;
@@ -25,7 +26,7 @@ public final class TempoPlanner {
   private static final long DISTANCE_MILLIS = 10_000;
   private static final long CHANGE_INTERVAL_MILLIS = 4000;
 
-  /// After this long without a change, earlier increases do not lengthen the next hold.
+  /// After this long without a timeout change, the backoff of [Hold] is reset.
   private static final long FORGET_MILLIS = 2 * 3_600_000;
 
   private static final double URGENT_SHARE = 0.005;
@@ -135,7 +136,8 @@ public final class TempoPlanner {
             .formatted(next.electionMillis(), target.reason()));
   }
 
-  /// Whether a new cluster waits longer for its stalling leaders than a tuned one ever would.
+  /// Whether the cluster is new, its leaders keep stalling, and its election timeout exceeds the
+  /// longest one that tuning would choose for those stalls.
   private boolean isInitialTimeoutTooLong() {
     return memory.observedMillis() < OBSERVE_MILLIS
         && !stalls.stalls(Stall.Kind::endsWithElection).isEmpty()

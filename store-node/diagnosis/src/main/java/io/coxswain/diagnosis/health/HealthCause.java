@@ -2,7 +2,8 @@ package io.coxswain.diagnosis.health;
 
 import io.coxswain.api.telemetry.Finding;
 
-/// The causes of the findings about progress and links, with causes before their effects.
+/// The causes that a health finding can report: failed links and stalled replication. Each cause is
+/// listed before those that it can lead to.
 public enum HealthCause {
   WRONG_MTU(
       "WrongMtu",

@@ -12,15 +12,16 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/// Names the members and links that do not work, for people.
+/// Builds the user-facing findings about sick members, unreachable members and broken links.
 ///
 /// @param health the result of [HealthRule] for `cluster`
-/// @param names gives a member's name
+/// @param names maps a member's ID to its name
 public record HealthFindings(Connectivity cluster, Health health, LongFunction<String> names) {
 
-  /// Returns the findings, with links before members.
+  /// Returns the findings, those about links before those about members.
   ///
-  /// @param writesStalled whether no leader has worked for longer than an election takes
+  /// @param writesStalled whether the cluster has been without a working leader for longer than an
+  ///     election takes
   public List<Finding> list(boolean writesStalled) {
     List<Finding> found = new ArrayList<>();
     cluster
@@ -34,7 +35,8 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
         });
     health.getBrokenLinksList().forEach(pair -> found.add(brokenLink(pair)));
     cluster.reports().keySet().forEach(member -> sickness(member).ifPresent(found::add));
-    // An isolated member knows nothing about the others, unless their hosts refuse its connections.
+    // An isolated member cannot tell whether the other voters are down. It reports them as
+    // unreachable only if their hosts refuse its connections.
     if (health.getSickness() != Sickness.ISOLATED || health.getQuorumRefuses()) {
       for (long voter : cluster.voters()) {
         if (cluster.isBroken(cluster.self(), voter) && !cluster.isRunning(voter)) {

@@ -5,17 +5,22 @@ import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.api.telemetry.LinkHealth.State;
 
-/// Decides whether a member is sick: a quorum can commit, and the member does not hear the leader, receive the log, persist it or apply it.
+/// Decides whether a member is sick. A member is sick if a quorum can commit, but the member cannot
+/// reach the leader, or fails to receive, persist or apply log entries.
 public final class HealthRule {
 
-  /// A member that makes progress may lag by this many deadlines, so that a burst of load does not move its clients to the others.
+  /// The lag allowed to a member that still makes progress, as a multiple of
+  /// [Observation#deadlineMillis()]. This keeps a burst of load from redirecting the member's
+  /// clients to other members.
   private static final int LAG_DEADLINES = 3;
 
   private HealthRule() {}
 
-  /// Returns the member's health, without the fields that depend on earlier results: `recovering` and `findings`.
+  /// Returns the member's health, without the fields that depend on earlier results: `recovering`
+  /// and `findings`.
   ///
-  /// @param seen the member's own report in it holds the previous result
+  /// @param seen the current observation, in which this member's own report holds the result of the
+  ///     previous evaluation
   public static Health evaluate(Observation seen) {
     Connectivity cluster = seen.cluster();
     boolean leaderWorks = cluster.leaderWorks();
@@ -37,7 +42,8 @@ public final class HealthRule {
     };
   }
 
-  /// Without a working leader, a member is sick only if the others may be able to commit without it.
+  /// Checks this member's links while there is no working leader. The member is then sick only if
+  /// the other voters may be able to commit without it.
   private static Sickness ofLinksToQuorum(Connectivity cluster) {
     if (cluster.reachesQuorum(cluster.self(), State.LATE)
         || !cluster.isQuorum(cluster.otherVoters().size())) {
@@ -69,11 +75,13 @@ public final class HealthRule {
     HealthReport own = cluster.report(cluster.self());
     long leader = own.getLeaderId();
     Sickness cause = leader == 0 ? Sickness.LEADER_UNREACHABLE : Sickness.LOG_STALLED;
-    // A member learns what it has missed only when its links are back, and may need a snapshot.
+    // A sick follower stays sick while its log is behind and not advancing. It learns of the missed
+    // entries only after its links recover, and may need a snapshot to catch up.
     if (own.getSickness() != Sickness.NONE && seen.log().stuck() && leader != cluster.self()) {
       return cause;
     }
-    // Members of an older release report no links. Their progress shows that they have a leader.
+    // Members of an older release do not report their links. If they keep committing, they have a
+    // leader, even though this member does not reach one.
     if (leader == 0 || cluster.isBroken(cluster.self(), leader)) {
       return seen.log().spanMillis() >= seen.deadlineMillis() ? cause : Sickness.NONE;
     }

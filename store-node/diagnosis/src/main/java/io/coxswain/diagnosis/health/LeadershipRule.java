@@ -8,34 +8,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Decides whether the leader gives way to a voter that is healthier or better connected.
+/// Decides whether the leader should transfer leadership to a healthier or better connected voter.
 public final class LeadershipRule {
 
   private LeadershipRule() {}
 
-  /// Another voter that is not a tie-breaker.
+  /// A possible successor: a voter that is neither the leader nor a tie-breaker.
   ///
-  /// @param match the last index of the leader's log that it holds
-  /// @param unfit whether the diagnosis finds it too slow to lead
+  /// @param match the voter's match index
+  /// @param unfit whether the diagnosis has found the voter too slow to lead
   public record Candidate(long id, long match, boolean unfit) {}
 
   /// Why leadership moves.
   public enum Reason {
     /// The leader's entries reach no quorum. The successor cannot catch up, so the leader steps down.
     NO_QUORUM,
-    /// The others commit, and the leader does not persist or apply.
+    /// The leader fails to persist or apply entries that the other voters commit.
     SICK,
-    /// The successor reaches every voter that the leader reaches, and more. Each such move gains a voter, so moves come to an end.
+    /// The successor reaches every voter that the leader reaches, and at least one more. Each such
+    /// transfer increases the number of reached voters, so the transfers cannot cycle.
     BETTER_CONNECTED
   }
 
   /// A change of the leader.
   public record Move(long successor, Reason reason) {}
 
-  /// Returns the move that the leader should make now, if any.
+  /// Returns the leader transfer that is needed, or empty if the leader should stay.
   ///
-  /// @param cluster as the leader sees it
-  /// @param sickness the leader's own
+  /// @param cluster the leader's view of the cluster
+  /// @param sickness the leader's own sickness
   public static Optional<Move> of(
       Connectivity cluster, Sickness sickness, List<Candidate> candidates) {
     List<Long> reached = cluster.reached(cluster.self(), State.LATE);
@@ -62,7 +63,8 @@ public final class LeadershipRule {
         && cluster.reached(one.id(), State.VERIFIED).containsAll(byLeader);
   }
 
-  /// The longest log comes first, because the others do not vote for a shorter one than their own.
+  /// Chooses a healthy candidate that satisfies `suits`. The longest log wins, because voters
+  /// reject a candidate whose log is shorter than their own.
   private static Optional<Long> best(
       Connectivity cluster, List<Candidate> candidates, Predicate<Candidate> suits) {
     return candidates.stream()
@@ -71,7 +73,9 @@ public final class LeadershipRule {
         .map(Candidate::id);
   }
 
-  /// The voters from which leadership would move away again, or under which another voter would become sick.
+  /// Returns the voters that should not lead. A sick or recovering voter would have to transfer
+  /// leadership again. A voter with a broken link to a voter that the current leader reaches would
+  /// make that voter sick.
   static List<Long> ineligible(Connectivity cluster) {
     List<Long> byLeader = cluster.reached(cluster.leader(), State.LATE);
     List<Long> ineligible = new ArrayList<>();

@@ -1,11 +1,12 @@
 package io.coxswain.diagnosis.health;
 
-/// Everything that one member's health is derived from.
+/// The inputs from which one member's health is derived.
 ///
 /// @param log how far this member's commit index lags behind the cluster's
-/// @param disk how far its WAL lags behind the committed entries that it has received
-/// @param apply how far its state lags behind the entries that it holds and a quorum of others has applied
-/// @param deadlineMillis how long a member may make no progress
+/// @param disk how far this member's WAL lags behind the committed entries that it has received
+/// @param apply how far this member's applied index lags, counting only entries that it holds and
+///     that a quorum of other members has applied
+/// @param deadlineMillis how long a member may go without progress before it counts as sick
 public record Observation(Connectivity cluster, Lag log, Lag disk, Lag apply, long deadlineMillis) {
 
   /// How far one stage of replication is behind.

@@ -1,11 +1,14 @@
 /// **Decides whether a member is sick, and whether another voter should lead.**
 ///
-/// The input is an [Observation]: this member's links and lag, and the reports of the members that it hears. The code is pure.
+/// The input is an [Observation]: this member's links and lag, and the health reports that it has
+/// received from other members. The code is pure.
 ///
 /// Invariants:
-/// - A stall that all members share makes none of them sick, and neither does an election.
-/// - A missing report means unknown. It is never evidence against a member or a link.
-/// - Leadership moves for a link only to a voter whose own links have passed a full-size probe.
+/// - Neither an election nor a stall that affects all members makes a member sick.
+/// - A missing report means that the state is unknown. It is never evidence against a member or a
+///   link.
+/// - A broken link causes a leader transfer only to a voter whose own links have passed a probe
+///   with full-size packets.
 ///
 /// Start reading at [HealthRule], then [LeadershipRule].
 @NullMarked
