@@ -12,10 +12,10 @@ import java.util.Optional;
 public final class NoProxy {
   private NoProxy() {}
 
-  /// Whether a server is reached without the proxy. Loopback always is.
+  /// Whether connections to `server` bypass the proxy. Loopback connections always do.
   ///
-  /// @param list the variable's value
-  /// @param server must have a port
+  /// @param list the value of `NO_PROXY`
+  /// @param server the server's address, which must have a port
   public static boolean exempts(String list, HostAndPort server) {
     String host = server.getHost().toLowerCase(Locale.ROOT);
     return host.equals("localhost")
@@ -27,7 +27,8 @@ public final class NoProxy {
             .anyMatch(entry -> matches(entry, host, server.getPort()));
   }
 
-  /// A malformed entry matches nothing. A name is not resolved to compare it with an address.
+  /// Whether one `NO_PROXY` entry matches the server. A malformed entry matches nothing. Host names
+  /// are not resolved, so they never match an IP address.
   private static boolean matches(String entry, String host, int port) {
     Optional<InetAddress> address = parseIpAddress(host);
     try {

@@ -27,7 +27,7 @@ final class ArchiveChooser {
   /// members eventually discard the entries that proved the difference.
   private final Map<Integer, OtherHistory> otherHistories = new HashMap<>();
 
-  /// The archive under examination, while it cannot be checked because the members are unavailable.
+  /// The archive that waits to be checked because the members are unavailable, or null.
   private volatile @Nullable Listing unconfirmed;
 
   private record Listing(Archive archive, List<Manifest> backups) {}

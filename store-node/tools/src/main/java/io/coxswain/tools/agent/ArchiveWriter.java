@@ -36,7 +36,8 @@ final class ArchiveWriter {
         new ChainVerifier(parts, policy, choice, shipper, snapshots, failedVerifications);
   }
 
-  /// Snapshots and verification share a thread, so that only one copy of the data is loaded at a time.
+  /// Runs any snapshot and verification that is due, and returns the delay until the next step. The
+  /// two share a thread, so that only one copy of the data is loaded at a time.
   Duration step() throws IOException {
     guard.requireNoRefusal();
     Duration pause = snapshots.step();
@@ -52,7 +53,7 @@ final class ArchiveWriter {
   synchronized void describe(AgentReport.Builder report) {
     report.setLocation(archive.location());
     if (guard.hasRefused()) {
-      return; // these backups do not restore the cluster
+      return; // The backups of a refused archive cannot restore this cluster.
     }
     snapshots.describe(report);
     verifier.describe(report);

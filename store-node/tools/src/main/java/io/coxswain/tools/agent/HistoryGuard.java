@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Only one thread may call [#read]; the other methods are thread-safe.
 final class HistoryGuard {
-  /// Entries are compared again after a longer pause between reads. Within this time, a cluster
-  /// cannot be replaced and catch up without causing a failed read.
+  /// If the pause between two reads exceeds this, the entries are compared with the archive again.
+  /// Within this time, a cluster cannot be replaced and catch up without causing a failed read.
   private static final Duration UNCHECKED_PAUSE_MAX = Duration.ofSeconds(5);
 
   private final Source source;
@@ -60,14 +60,15 @@ final class HistoryGuard {
     return confirmedIndex >= 0;
   }
 
-  /// Whether the incarnation or the last entries showed that the cluster continues this backup and its log.
+  /// Whether the cluster is proven to share its history with this backup and the log after it,
+  /// either by the incarnation ID or by matching last entries.
   ///
   /// @param endOfLog the last index that follows the backup without a gap
   boolean confirms(Manifest backup, long endOfLog) {
     return backup.getIncarnation() != 0 || confirmedIndex == endOfLog;
   }
 
-  /// False during a [#read] and after one that failed.
+  /// Whether the latest [#read] completed successfully. This is false while a read is in progress.
   boolean lastReadSucceeded() {
     return !lastRead.equals(Instant.EPOCH);
   }
@@ -83,7 +84,9 @@ final class HistoryGuard {
     }
   }
 
-  /// Like [Source#read]. It compares entries only after an interruption, because that takes several requests.
+  /// Calls [Source#read] and checks the returned position against the archive. Comparing entries
+  /// takes several requests, so that happens only after a failed read, a long pause or a change of
+  /// the incarnation ID.
   ReadLogResponse read(long fromIndex) throws IOException {
     Instant previous = lastRead;
     lastRead = Instant.EPOCH;
@@ -127,7 +130,7 @@ final class HistoryGuard {
     }
   }
 
-  /// Records a position that the cluster has passed.
+  /// Moves the known end of the archive forward to a position that the cluster has reached.
   void advance(ArchiveEnd position) {
     end.updateAndGet(known -> known.merge(position));
   }

@@ -18,7 +18,8 @@ record MemberLog(Source source) {
 
   private record Hashed(LogDigest digest, boolean hasContent) {}
 
-  /// The digest up to an applied index, as far back as the members have the entries.
+  /// Returns the digest of the entries that end at `index`, which must be applied. A block whose
+  /// first entries the members have discarded is omitted.
   LogDigest digestAt(long index) throws IOException {
     long start = LogDigest.blockStart(index);
     Optional<Hashed> found = hash(Math.max(1, start - LogDigest.BLOCK), index);

@@ -3,7 +3,7 @@ package io.coxswain.tools.agent;
 import io.coxswain.tools.archive.Archive;
 import java.io.IOException;
 
-/// An archive holds a history that is not the cluster's.
+/// Thrown when an archive holds a Raft history other than the cluster's.
 final class OtherHistory extends IOException {
   OtherHistory(Archive archive, String evidence) {
     super(

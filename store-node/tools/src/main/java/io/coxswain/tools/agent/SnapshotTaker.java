@@ -81,7 +81,8 @@ final class SnapshotTaker {
     report.setProgress(progress).setListed(true).addAllBackups(backups).setGap(hasGap());
   }
 
-  /// The snapshot that the shipped log continues; empty if there is none, or no log is shipped.
+  /// Returns the newest snapshot if the archived log can be replayed onto it. The result is empty
+  /// otherwise, and while no log is shipped.
   Optional<Manifest> baseOfLog() {
     return shipper.startIndex().filter(this::continuesNewestSnapshot).flatMap(_ -> newestBackup());
   }
@@ -179,7 +180,8 @@ final class SnapshotTaker {
     if (!requests.isEmpty()) {
       return true;
     }
-    // Wait until log shipping has started, because a gap would follow an earlier snapshot.
+    // Wait until log shipping has started. A snapshot taken earlier would leave a gap between its
+    // index and the first archived entry.
     if (policy.paused() || (policy.shipsLog() && shipper.startIndex().isEmpty())) {
       return false;
     }
@@ -192,7 +194,8 @@ final class SnapshotTaker {
         .isEmpty();
   }
 
-  /// Returns null if the feature level was raised meanwhile, which leaves the snapshot's format in doubt.
+  /// Saves a snapshot to the local disk. Returns null if the feature level was raised meanwhile,
+  /// because the snapshot could then have either format.
   private @Nullable Upload takeSnapshot(Instant now) throws IOException {
     progress = "saving a snapshot";
     Scratch work = parts.scratch().createChild();
@@ -248,7 +251,8 @@ final class SnapshotTaker {
     refreshBackups();
   }
 
-  /// A verified snapshot must become a backup even if its cluster was lost in the meantime.
+  /// Adds the digest of the entries up to the snapshot's index to the manifest. Failures are
+  /// ignored, because a verified snapshot must become a backup even if its cluster has been lost.
   private Manifest withPrecedingEntries(Manifest backup) {
     try {
       return backup.toBuilder().addAllPreceding(guard.digestAt(backup.getIndex()).ranges()).build();

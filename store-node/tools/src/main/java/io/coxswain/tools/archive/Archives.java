@@ -29,7 +29,7 @@ public record Archives(ObjectStore store, Codec codec, Scratch scratch) {
     return directories().stream().filter(one -> one.clusterId().equals(clusterId)).toList();
   }
 
-  /// The archives that have a manifest, even if it is rejected.
+  /// Lists the archives that have at least one manifest, whether usable or rejected.
   public List<Archive> withBackups() throws IOException {
     List<Archive> found = new ArrayList<>();
     for (Archive archive : directories()) {

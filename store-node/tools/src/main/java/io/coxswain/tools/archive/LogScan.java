@@ -26,19 +26,20 @@ public record LogScan(
     void apply(Replica state, List<ByteString> entries, Instant readAt) throws IOException;
   }
 
-  /// A revision that the cluster had reached by that time.
+  /// A revision, and a time by which the cluster had reached it.
   public record Point(long revision, Instant time) {
     static Point of(Manifest backup) {
       return new Point(backup.getRevision(), Times.toInstant(backup.getTakenAt()));
     }
   }
 
-  /// Revisions that could not be replayed.
+  /// A range of revisions that could not be replayed.
   ///
-  /// @param through empty if no snapshot follows
+  /// @param through the snapshot that ends the gap, or empty if no snapshot follows
   public record Gap(Point after, Optional<Point> through, String cause) {}
 
-  /// The scan saw all changes of the period that follow `oldest`, up to `end`, except those in the gaps.
+  /// The part of the requested period that was replayed: all changes after `oldest` and up to
+  /// `end`, except those in the gaps.
   ///
   /// @param oldest the archive's first snapshot
   /// @param reachedUntil whether the archive continues past the period

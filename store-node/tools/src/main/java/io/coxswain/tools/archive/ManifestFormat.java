@@ -76,7 +76,8 @@ record ManifestFormat(String clusterId, Codec codec) {
     }
     String text = new String(json, UTF_8);
     try {
-      // A later format may give the other fields values that do not parse here.
+      // Check the format number first, because a later format may give the other fields values that
+      // this release cannot parse.
       Struct.Builder fields = Struct.newBuilder();
       JsonFormat.parser().merge(text, fields);
       Value format = fields.getFieldsOrDefault("format", Value.getDefaultInstance());

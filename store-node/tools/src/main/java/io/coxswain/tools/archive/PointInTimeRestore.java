@@ -54,7 +54,7 @@ public final class PointInTimeRestore {
         });
   }
 
-  /// Uses the rebuilt state, which is deleted afterwards.
+  /// A callback that reads the rebuilt state. The state is deleted when the callback returns.
   public interface StateReader {
     /// @param asOf the state contains no write after this time
     /// @param reachedTarget false if the archived log ends before the target time

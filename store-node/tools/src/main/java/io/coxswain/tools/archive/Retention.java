@@ -7,13 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides which backups to keep: those within both the count and the age, and always the newest.
+/// Decides which backups to keep: those within both the count limit and the age limit, and always
+/// the newest.
 ///
 /// Snapshots that close a gap in the log can follow each other within seconds, so they are counted
 /// separately and never displace the others.
 ///
-/// @param count at least 1. It limits the scheduled and requested snapshots, and separately the gap
-///     snapshots after the oldest of those.
+/// @param count how many scheduled or requested snapshots to keep, at least 1. Up to the same
+///     number of gap snapshots is kept in addition, if they are newer than the oldest of those.
 /// @param age the point-in-time recovery window, or empty for no limit. The last backup before the
 ///     window is kept too.
 public record Retention(int count, Optional<Duration> age) {

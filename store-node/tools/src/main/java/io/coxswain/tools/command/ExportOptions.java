@@ -15,7 +15,7 @@ final class ExportOptions {
       description = "Snapshot file to write. It must not exist.")
   Path out = Path.of("");
 
-  /// Returns the exit code.
+  /// Exports the snapshot and returns the command's exit code.
   int run(SnapshotSource source) throws IOException {
     if (Files.exists(out)) {
       return Commands.fail(out + " already exists; remove it or choose another --out");

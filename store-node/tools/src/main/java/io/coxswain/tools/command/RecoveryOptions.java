@@ -114,8 +114,8 @@ final class RecoveryOptions implements SnapshotSource {
         highest - result.revision());
   }
 
-  /// This is a warning and not an error, because the archive of an idle cluster looks the same as
-  /// one whose newest segments were deleted.
+  /// Returns the warning for backups that end before `time`. This is not an error, because the
+  /// archive of an idle cluster looks the same as one whose newest segments were deleted.
   static String endsEarlyWarning(String time) {
     return "Warning: the backups end before %s. If the cluster was written to in between, those writes are missing; check that the backup agent was running and that no objects were deleted"
         .formatted(time);

@@ -40,7 +40,7 @@ final class RestoreOptions {
       description = "Flags for coxswain-store restore, such as --data-dir. Put them after --.")
   List<String> flags = new ArrayList<>();
 
-  /// Returns the exit code.
+  /// Restores the snapshot and returns the command's exit code.
   int run(SnapshotSource source) throws IOException {
     Progress progress = new Progress();
     try (Scratch scratch = source.openScratch();
@@ -51,7 +51,8 @@ final class RestoreOptions {
                     listen.withPort(port),
                     () -> AgentReport.newBuilder().setProgress(progress.current()))) {
       Path file = scratch.file("snapshot");
-      // The scratch directory may share its file system with a member that is serving.
+      // Check the free space during the fetch, because the scratch directory may share its file
+      // system with a member that is serving.
       SnapshotSource.Fetched fetched =
           Supervised.run(
               () -> source.fetch(scratch, file, progress),

@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Runs a command's work while a check keeps passing.
+/// Runs a task on another thread, and aborts it when a periodic check fails.
 final class Supervised {
   private static final long CHECK_MILLIS = 20;
 

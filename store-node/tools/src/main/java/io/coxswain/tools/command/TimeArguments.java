@@ -11,12 +11,12 @@ import java.time.temporal.ChronoUnit;
 final class TimeArguments {
   private TimeArguments() {}
 
-  /// An RFC 3339 time.
+  /// Parses an RFC 3339 time.
   static Instant parseTime(String flag, String text) throws IOException {
     return parse(flag, text, "");
   }
 
-  /// An RFC 3339 time, or a time before now such as `90m`.
+  /// Parses an RFC 3339 time, or an age such as `90m` that counts back from the current time.
   static Instant parseTimeOrAge(String flag, String text) throws IOException {
     return text.matches("\\d{1,6}[smhd]")
         ? Instant.now()

@@ -19,8 +19,8 @@ public final class Importer {
   private static final Duration WAITING = Duration.ofMillis(500);
   private static final Duration RECONCILE_EVERY = Duration.ofSeconds(2);
 
-  /// The reconcile interval grows by this multiple of the last reconcile's duration, so that etcd
-  /// is polled less often if it has many leases.
+  /// The interval between calls of [Feed#reconcile] grows by this multiple of the last call's
+  /// duration, so that etcd is polled less often if it has many leases.
   private static final int COOLDOWN_FACTOR = 4;
 
   /// The maximum backoff after a failure. It is short because etcd may be fenced meanwhile.

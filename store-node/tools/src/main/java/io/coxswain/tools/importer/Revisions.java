@@ -16,10 +16,12 @@ import java.util.List;
 
 /// Converts the watch events of one revision into a request that reproduces them.
 final class Revisions {
-  /// A shorter run of deletions is not worth the count request that merging it requires.
+  /// The minimum number of consecutive deletions to merge into a range delete. Merging costs a
+  /// count request, which does not pay off for fewer.
   private static final int RUN_MIN = 64;
 
-  /// Slightly above etcd's default request size limit, and below the new cluster's.
+  /// The size limit of one request: slightly above etcd's default limit, and below the new
+  /// cluster's.
   private static final int REQUEST_BYTES_MAX = 1792 << 10;
 
   private Revisions() {}

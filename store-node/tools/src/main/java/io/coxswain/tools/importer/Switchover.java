@@ -197,7 +197,7 @@ final class Switchover {
 
   private static String describe(Future<HashKVResponse> hashing) throws IOException {
     HashKVResponse hash = Connection.await(hashing);
-    // A compaction at revision 1 has removed nothing.
+    // Treat a compaction at revision 1 like no compaction, because it has removed nothing.
     return "hash %s of revisions %d to %d"
         .formatted(
             Integer.toUnsignedString(hash.getHash()),

@@ -37,14 +37,16 @@ public final class KeyText {
     return bytes.concat(ByteString.copyFromUtf8(text.substring(from)));
   }
 
-  /// A key or user name of bounded length. Spaces are escaped, so that it cannot imitate further columns.
+  /// Formats a key or user name for display, and truncates a long one. Spaces are escaped, so that
+  /// the name cannot look like several columns.
   public static String name(ByteString bytes) {
     return bytes.size() > NAME_BYTES_MAX
         ? "%s...(%d-bytes)".formatted(name(bytes.substring(0, NAME_BYTES_MAX)), bytes.size())
         : value(bytes).replace(" ", "\\x20");
   }
 
-  /// Keeps the visible characters of valid UTF-8, and otherwise those of ASCII.
+  /// Formats a value for display. Printable characters are kept and all others are escaped. If the
+  /// value is not valid UTF-8, all non-ASCII bytes are escaped too.
   public static String value(ByteString bytes) {
     boolean unicode = bytes.isValidUtf8();
     Charset charset = unicode ? UTF_8 : ISO_8859_1;

@@ -22,9 +22,12 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
     KEEP
   }
 
-  /// @param current the default instance, with revision 0, if the cluster lacks the key
+  /// The action that the restore takes for one key.
+  ///
+  /// @param current the key in the running cluster, or the default instance (revision 0) if it is
+  ///     absent
   /// @param wanted the key with the value and lease to write
-  /// @param expiredLease the key's former lease if that is gone, or 0
+  /// @param expiredLease the ID of the key's former lease if that lease is gone, otherwise 0
   record Difference(Action action, KeyValue current, KeyValue wanted, long expiredLease) {
     boolean needsWrite() {
       return action != Action.SKIP && action != Action.KEEP;

@@ -20,10 +20,11 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Returns one prefix of a running cluster to a past state by writing new revisions. For one use.
+/// Restores one prefix of a running cluster to a past state by writing new revisions. An instance
+/// serves one restore.
 ///
-/// It plans all changes before the first write, and compares the prefix again after the last. It keeps no state between runs: a repeated
-/// restore finds the remaining differences.
+/// It plans all changes before the first write, and compares the prefix again after the last. It
+/// keeps no state between runs: a repeated restore finds the remaining differences.
 public final class PrefixRestore {
   private final LiveCluster cluster;
   private final KeyRange prefix;
@@ -42,13 +43,14 @@ public final class PrefixRestore {
   /// @param recreateLeased attach the key to the lease again if the lease exists
   public record Leases(boolean detachExpired, boolean recreateLeased) {}
 
-  /// Each consumer receives whole lines.
+  /// The destinations of the restore's output. Each consumer receives whole lines.
   ///
-  /// @param progress may drop lines
+  /// @param progress receives frequent progress messages, and may drop them
   public record Output(
       Consumer<String> changes, Consumer<String> messages, Consumer<String> progress) {}
 
-  /// Any write to the prefix from here on counts as concurrent, so call this before the slow replay.
+  /// Records the cluster's current revision. Any later write to the prefix by another client counts
+  /// as a conflict, so create the instance before the slow replay of the backups.
   public PrefixRestore(LiveCluster cluster, KeyRange prefix, Leases leases, Output output)
       throws IOException {
     this.cluster = cluster;
@@ -58,7 +60,7 @@ public final class PrefixRestore {
     this.start = cluster.count(prefix);
   }
 
-  /// Lists the changes without writing, and fails if they would not fit.
+  /// Lists the changes without writing them, and throws if they would exceed a limit or quota.
   public void dryRun(Replica past) throws IOException {
     long revision = cluster.count(prefix).getHeader().getRevision();
     SpaceCheck space = cluster.spaceCheck();

@@ -163,8 +163,8 @@ public final class LearnerFeed implements Feed {
             call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_TIMEOUT)));
   }
 
-  /// Whether any entry is committed. This does not wait for a snapshot, because etcd sends none
-  /// while it has its whole log.
+  /// Whether the learner has a committed entry. A received snapshot is not required, because etcd
+  /// sends none if it has never compacted its Raft log.
   @Override
   public boolean hasStarted() {
     return follower.state().getCommit() > 0;

@@ -4,11 +4,11 @@ import io.coxswain.api.standby.EarlierIncarnation;
 import io.coxswain.api.standby.StandbyStatus;
 import java.util.Optional;
 
-/// Recognizes a cluster across its quorum recoveries.
+/// Matches incarnation IDs to a cluster, which gets a new ID with each quorum recovery.
 final class Incarnations {
   private Incarnations() {}
 
-  /// The record of an incarnation, if a quorum recovery of this cluster has ended it.
+  /// Looks up `incarnation` among those that the cluster had before its quorum recoveries.
   static Optional<EarlierIncarnation> findEnded(StandbyStatus cluster, long incarnation) {
     return cluster.getEarlierIncarnationsList().stream()
         .filter(earlier -> earlier.getIncarnation() == incarnation)

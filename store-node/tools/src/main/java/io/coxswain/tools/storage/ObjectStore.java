@@ -44,7 +44,7 @@ public interface ObjectStore {
     }
   }
 
-  /// All names of a small directory.
+  /// Lists all names in a directory, which must be small enough to hold them in memory.
   default List<String> list(String directory) throws IOException {
     List<String> names = new ArrayList<>();
     visit(directory, "", names::add);

@@ -34,8 +34,8 @@ record ProxyEnvironment(Map<String, String> variables) {
     return "https".equalsIgnoreCase(url.getScheme());
   }
 
-  /// Returns the host and port of a URL. `URI.getHost()` returns null for a name with an
-  /// underscore.
+  /// Returns the host and port of a URL. This avoids `URI.getHost()`, which returns null for a name
+  /// with an underscore.
   ///
   /// @throws IllegalArgumentException if the port is invalid
   static HostAndPort hostOf(URI url) {
@@ -44,7 +44,8 @@ record ProxyEnvironment(Map<String, String> variables) {
         .withDefaultPort(isTls(url) ? 443 : 80);
   }
 
-  /// The first of these variables that has a value, in upper or else in lower case.
+  /// Returns the name of the first of these variables that has a value. Each name is tried in upper
+  /// case and then in lower case.
   private Optional<String> firstSetVariable(String... names) {
     return Stream.of(names)
         .flatMap(name -> Stream.of(name, name.toLowerCase(Locale.ROOT)))
@@ -69,7 +70,7 @@ record ProxyEnvironment(Map<String, String> variables) {
         return proxy;
       }
     } catch (URISyntaxException | IllegalArgumentException _) {
-      // Reported below, without the cause, which quotes the value.
+      // The exception below omits this cause, whose message can contain the password.
     }
     throw new IllegalArgumentException(problem);
   }

@@ -72,7 +72,8 @@ public final class S3Store implements ObjectStore {
     }
   }
 
-  /// Whether the server closed the connection while the body was being sent. The JDK has no type for that.
+  /// Whether the server closed the connection while the body was being sent. This matches the
+  /// message, because the JDK has no exception type for that case.
   private static boolean isClosedDuringUpload(Exception failure) {
     return String.valueOf(failure.getMessage()).contains("Error writing");
   }
