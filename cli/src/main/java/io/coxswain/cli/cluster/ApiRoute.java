@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Applies a kubeconfig's `proxy-url` and `tls-server-name`, and `NO_PROXY`, as kubectl does. fabric8 ignores the name, ignores an HTTP
-/// proxy for an https server, fails on a SOCKS proxy or a proxy's password, and sends loopback traffic to the environment's proxy.
+/// Applies a kubeconfig's `proxy-url` and `tls-server-name`, and `NO_PROXY`, as kubectl does. By
+/// itself, fabric8 ignores `tls-server-name`, ignores an HTTP proxy for an https server, fails on a
+/// SOCKS proxy or a proxy's password, and sends loopback traffic to the environment's proxy.
 final class ApiRoute {
   private static final int HTTPS_PORT = 443;
 
@@ -36,7 +37,8 @@ final class ApiRoute {
       useProxy(
           config, renamed || proxy.isPresent() ? ApiTunnel.open(address, proxy).toString() : null);
       if (renamed) {
-        // The client verifies the host of its URL, and the tunnel connects to the real one.
+        // Put tls-server-name into the URL, because the client verifies the certificate against the
+        // URL's host. The tunnel still connects to the real server.
         config.setMasterUrl(
             new URI("https", null, cluster.getTlsServerName(), port, server.getPath(), null, null)
                 .toString());

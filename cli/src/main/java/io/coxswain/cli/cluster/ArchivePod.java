@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 /// The copy has the agent's image, volumes and credentials, but its own memory limit. The command runs through `exec`, so that keys and
 /// values stay out of the pod's logs.
 public final class ArchivePod {
-  /// The container's name and the component label. Neither the operator nor the agent's Service selects it.
+  /// The container's name and the value of the pod's component label. The label selectors of the
+  /// operator and of the agent's Service do not match this value.
   private static final String COMPONENT = "archive";
 
   private static final String STORAGE_VOLUME = "storage";
@@ -116,7 +117,7 @@ public final class ArchivePod {
 
   private Pod manifest() {
     PodTemplateSpec template = agent.getSpec().getTemplate();
-    // A busy node may have no room for a second CPU request of the agent's size.
+    // Request little CPU, because a busy node may not fit a second pod of the agent's size.
     Container idle =
         container
             .edit()

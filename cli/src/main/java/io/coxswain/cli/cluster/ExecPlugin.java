@@ -37,7 +37,7 @@ final class ExecPlugin {
   }
 
   /// @param kubeconfig the file that names the plugin
-  /// @param cluster for a plugin with `provideClusterInfo`
+  /// @param cluster the cluster information to pass to a plugin that sets `provideClusterInfo`
   ExecPlugin(ExecConfig exec, Path kubeconfig, Map<String, Object> cluster) {
     String given = requireNonNullElse(exec.getCommand(), "");
     if (given.isEmpty() || exec.getApiVersion() == null) {
@@ -105,7 +105,9 @@ final class ExecPlugin {
 
   private boolean isInteractive() throws IOException, InterruptedException {
     String mode = requireNonNullElse(exec.getInteractiveMode(), "IfAvailable");
-    // System.console() also needs stdout to be a terminal, which it is not in `status | less`.
+    // Ask the shell whether stdin is a terminal. System.console() would also require stdout to be
+    // one, which it is not in `status
+    // less`.
     boolean interactive =
         !mode.equals("Never")
             && new ProcessBuilder("/bin/sh", "-c", "test -t 0").inheritIO().start().waitFor() == 0;

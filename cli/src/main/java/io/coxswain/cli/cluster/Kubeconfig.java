@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Loads the client's configuration. It hides exec plugins from fabric8, which mixes their stderr into their response and ignores
-/// their failure, and runs them with [ExecPlugin].
+/// Loads the Kubernetes client's configuration. Exec plugins are run by [ExecPlugin] and hidden
+/// from fabric8, because fabric8 mixes a plugin's stderr into its response and ignores its failure.
 final class Kubeconfig {
   private static final String EXEC_EXTENSION = "client.authentication.k8s.io/exec";
 
@@ -77,7 +77,8 @@ final class Kubeconfig {
     }
   }
 
-  /// Empty if the context's user has no exec plugin.
+  /// Builds the configuration for a context whose user has an exec plugin. Returns empty for any
+  /// other context.
   private Optional<Config> withPlugin(@Nullable String context) {
     Config config = Config.empty();
     KubeConfigUtils.merge(
@@ -91,7 +92,8 @@ final class Kubeconfig {
     // Drop the context's file references, so that fabric8 cannot reread the kubeconfig and run the
     // plugin itself.
     config.setCurrentContext(new NamedContext(current.getContext(), current.getName()));
-    // Do not log in to the fallback context if the requested one is unknown. The caller rejects it.
+    // If the requested context is unknown, fabric8 falls back to the current one. Do not run that
+    // context's plugin, because the caller rejects the unknown name.
     if (!user.hasOwnCredentials() && (context == null || context.equals(current.getName()))) {
       logIn(config, new ExecPlugin(user.exec().get(), user.file(), clusterInfo(config, current)));
     }

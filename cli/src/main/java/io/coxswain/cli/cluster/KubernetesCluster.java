@@ -102,7 +102,7 @@ public final class KubernetesCluster implements Cluster {
         .toList();
   }
 
-  /// The members' pods, by their ordinals.
+  /// Lists the members' pods, sorted by ordinal.
   public List<Pod> pods() {
     return ownedObjects(Pod.class).stream()
         .filter(pod -> names.ordinal(pod.getMetadata().getName()).isPresent())

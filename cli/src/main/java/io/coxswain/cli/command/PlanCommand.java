@@ -54,7 +54,7 @@ final class PlanCommand extends Subcommand {
             .map(this::open)
             .orElseGet(() -> target().openKubernetes(name, NON_KUBERNETES_HINT))) {
       if (wanted.isEmpty()) {
-        // throws an error that lists other StoreClusters if this one is missing
+        // If the StoreCluster is missing, this throws an error that lists the existing ones.
         cluster.resource();
       }
       Optional<UntypedStoreCluster> present =

@@ -60,7 +60,7 @@ final class PrefixRestoreOptions {
     return prefix != null;
   }
 
-  /// Returns the exit code.
+  /// Runs the prefix restore in a temporary pod, and returns the command's exit code.
   int run(KubernetesCluster cluster, RestoreSpec.At at, Consent consent, Terminal terminal)
       throws IOException, InterruptedException {
     ArchivePod pod = new ArchivePod(cluster);

@@ -29,7 +29,7 @@ import java.util.Optional;
 record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVolumes) {
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /// The condition, if it has this reason.
+  /// Returns the condition of this type if it has the given reason, and otherwise empty.
   static Optional<Condition> condition(StoreCluster resource, String type, Reason reason) {
     return KubernetesCluster.condition(resource, type)
         .filter(found -> found.reason().equals(reason.pascalCase()));
@@ -133,7 +133,8 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     }
   }
 
-  /// The operator deletes such a pod too, so it may be gone or replaced already.
+  /// Deletes the pod of a deleted PVC. The operator does the same, so a pod that is already gone or
+  /// replaced is not an error.
   private void deleteIfPresent(Pod pod) {
     try {
       delete(pod);

@@ -41,7 +41,8 @@ record SiteManifests(
         + manifests.storeCluster(names.name(), spec);
   }
 
-  /// Until the first site has registered, its members may have URLs that only their own Kubernetes cluster resolves.
+  /// Throws if the first site has not registered yet. Until it has, its members may have peer URLs
+  /// that resolve only in their own Kubernetes cluster.
   private void requireRegistered() {
     if (existing.status().owner() == null) {
       throw new UserError(

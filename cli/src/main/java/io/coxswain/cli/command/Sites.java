@@ -25,7 +25,7 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
     return new Sites(cluster.title(), resource, own, status);
   }
 
-  /// The members of all sites; empty without sites.
+  /// Returns the members of all sites, or an empty list if the StoreCluster has no `status.sites`.
   static List<SitesStatus.Member> members(StoreCluster resource) {
     return Optional.ofNullable(KubernetesCluster.status(resource).sites())
         .map(SitesStatus::knownMembers)

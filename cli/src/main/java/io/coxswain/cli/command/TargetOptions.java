@@ -124,7 +124,7 @@ final class TargetOptions {
     }
   }
 
-  /// The connection for a command about all namespaces.
+  /// Connects to the API server for a command with `--all-namespaces`.
   Namespace openAllNamespaces() {
     if (endpoints != null) {
       throw new UserError(

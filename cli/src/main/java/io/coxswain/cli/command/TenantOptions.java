@@ -68,7 +68,7 @@ final class TenantOptions {
 
   /// @throws UserError if a value is invalid
   void validate() {
-    // Kubernetes reads 200m as a fifth of a byte.
+    // Reject the suffixes n, u and m, because Kubernetes reads 200m as a fifth of a byte.
     if (bytes != null && (bytes.matches("-.*|.*[num]") || Quantities.amount(bytes).isEmpty())) {
       throw new UserError(
           "--max-bytes is '%s', but must be a size such as 200Mi, 1.5Gi or 500M.", bytes);

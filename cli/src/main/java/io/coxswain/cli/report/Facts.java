@@ -79,7 +79,8 @@ public record Facts(
     return responses().max(BY_FRESHNESS);
   }
 
-  /// The sick members and broken links that any member reports, or that the leader's progress shows.
+  /// Returns the findings about sick members and broken links: those that any member reports, and
+  /// those inferred from the leader's replication progress.
   List<Finding> healthFindings() {
     Health inferred =
         Health.newBuilder()

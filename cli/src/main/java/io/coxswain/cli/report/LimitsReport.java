@@ -35,10 +35,12 @@ public record LimitsReport(List<Row> tenants, List<String> missing) {
       long historyBytes,
       boolean counting) {}
 
+  /// A tenant's usage of one resource.
+  ///
   /// @param used the highest value among the members
-  /// @param limit 0 means unlimited
-  /// @param rejected requests since the members started
-  /// @param wouldReject requests that exceeded the limit in observe mode
+  /// @param limit the tenant's limit, or 0 for none
+  /// @param rejected the number of requests rejected since the members started
+  /// @param wouldReject the number of requests that exceeded the limit in observe mode
   public record Usage(long used, long limit, long rejected, long wouldReject) {}
 
   public static LimitsReport of(List<Reply<ListTenantsResponse>> replies) {

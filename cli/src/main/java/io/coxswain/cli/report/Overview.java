@@ -32,7 +32,8 @@ public record Overview(String at, List<Row> clusters) {
       String reason,
       String message) {}
 
-  /// @param resources as JSON, so that one malformed StoreCluster does not hide the others
+  /// @param resources the StoreClusters as raw JSON, so that a malformed one does not hide the
+  ///     others
   public static Overview of(List<JsonNode> resources, Instant now) {
     return new Overview(
         now.truncatedTo(ChronoUnit.SECONDS).toString(),

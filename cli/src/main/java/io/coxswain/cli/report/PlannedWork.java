@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Distinguishes the expected side effects of planned operations from problems.
 final class PlannedWork {
-  /// A member that is being added or removed counts as a problem if it is unresponsive for longer.
+  /// How long a member may be unresponsive from the start of an operation on it, such as adding or
+  /// removing it, before that counts as a problem.
   private static final Duration OPERATION_MAX = Duration.ofMinutes(3);
 
   private PlannedWork() {}
@@ -31,8 +32,8 @@ final class PlannedWork {
                 phase == MemberStatus.Phase.RUNNING || phase == MemberStatus.Phase.FAILING);
   }
 
-  /// Whether the site holds the turn, which allows it to stop a member. A turn never expires, so it
-  /// counts only while `SitesHealthy` is true.
+  /// Whether the site holds the turn, the lock that lets one site at a time stop a member. The lock
+  /// never expires, so it is ignored unless the condition `SitesHealthy` is true.
   static boolean hasTurn(Facts facts, @Nullable String site) {
     return SitesReport.of(facts)
             .map(SitesReport::turn)

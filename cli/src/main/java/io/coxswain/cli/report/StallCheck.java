@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Tells a leader that commits nothing from one that was elected after the last health check.
+/// Checks whether the leader has stalled and commits nothing. A newly elected leader looks stalled
+/// until the members' next health check, so a reported stall is checked a second time.
 final class StallCheck {
   private static final Duration NEXT_HEALTH_CHECK = Duration.ofSeconds(1);
 
   private StallCheck() {}
 
-  /// Describes the members, and does so again after a pause if they report a stall.
+  /// Sends `Describe` to the members. If they report a stall, waits for their next health check and
+  /// returns the replies to a second request.
   static List<Reply<DescribeResponse>> confirmed(
       Supplier<List<Reply<DescribeResponse>>> describe, Consumer<Duration> pause) {
     List<Reply<DescribeResponse>> first = describe.get();
@@ -24,7 +26,7 @@ final class StallCheck {
     return describe.get();
   }
 
-  /// Whether the most up-to-date member has a leader that does not work.
+  /// Whether the most up-to-date member knows a leader, but reports that it is not working.
   static boolean isReported(List<Reply<DescribeResponse>> replies) {
     return replies.stream()
         .flatMap(reply -> reply.response().stream())

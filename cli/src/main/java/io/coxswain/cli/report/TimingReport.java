@@ -3,14 +3,17 @@ package io.coxswain.cli.report;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The result of `timing`: a cluster's timeouts, and up to an hour of their history. Times are in RFC 3339, by this machine's clock.
+/// The result of `timing`: a cluster's timeouts, and up to an hour of their history. Times are in
+/// RFC 3339, by this machine's clock.
 ///
 /// @param tuned whether the leader changes the timeouts; otherwise it only recommends the target
-/// @param reason why the leader keeps the timeouts in force; null unless tuning chose them
-/// @param target null if the timeouts in force fit the measurements, or nothing was assessed yet
-/// @param epochs the oldest first; the first was in force when the history begins, and each further one is a change
-/// @param roundTrips one series for each pair of members, with the points of both
-/// @param missing which members' history is absent or short, and why
+/// @param reason why the leader keeps the current timeouts; null unless tuning chose them
+/// @param target the recommended timeouts; null if the current ones fit the measurements, or
+///     nothing was assessed yet
+/// @param epochs the periods of constant timeouts, oldest first. The first covers the start of the
+///     history, and each later one begins with a change.
+/// @param roundTrips one series for each pair of members, with the measurements of both members
+/// @param missing the members whose history is absent or short, each with the reason
 public record TimingReport(
     String cluster,
     String at,

@@ -6,7 +6,8 @@ import io.coxswain.cli.screen.Style.Tone;
 import java.util.List;
 import java.util.Locale;
 
-/// The screen of `status --all-namespaces`: a table, then the message of each cluster that is not simply reconciled.
+/// The screen of `status --all-namespaces`: a table, followed by the status message of each cluster
+/// whose reason is not `Reconciled`.
 public final class OverviewScreen {
   private OverviewScreen() {}
 

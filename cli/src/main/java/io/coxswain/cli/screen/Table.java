@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Columns as kubectl prints them. A column whose cells are all empty is left out.
+/// A text table in the style of kubectl. A column whose cells are all empty is omitted.
 final class Table {
   /// Cells are truncated to this length, because one long cell would pad every row.
   private static final int CELL_CHARS_MAX = 1024;

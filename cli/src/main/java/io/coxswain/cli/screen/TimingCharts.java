@@ -48,7 +48,7 @@ final class TimingCharts {
     this.charts = Sparklines.since(oldest, Instant.parse(report.at()), width, style.unicode());
   }
 
-  /// Empty if no member has a history.
+  /// Renders the charts, or returns an empty string if no member has measurements.
   static String render(TimingReport report, Style style) {
     return measurements(report)
         .flatMap(series -> series.points().stream())
