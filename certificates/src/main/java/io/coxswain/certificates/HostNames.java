@@ -28,7 +28,8 @@ public final class HostNames {
         .anyMatch(own -> own.equalsIgnoreCase(name) || own.equalsIgnoreCase(wildcard));
   }
 
-  /// Whether the certificate is valid for a host: an IP address must be among its addresses, and a name must be covered.
+  /// Whether the certificate is valid for a host. An IP address must be among the certificate's IP
+  /// addresses, and a DNS name must match as in [#covers].
   public static boolean coversHost(X509Certificate certificate, String host) {
     Optional<InetAddress> address = parseIpAddress(host);
     return address.isEmpty()

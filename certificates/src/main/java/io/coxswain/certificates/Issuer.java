@@ -119,7 +119,7 @@ public final class Issuer {
     UUID serial = UUID.randomUUID();
     return new JcaX509v3CertificateBuilder(
         issuer,
-        // Positive and at most 20 bytes, as RFC 5280 asks for.
+        // The serial number is positive and at most 20 bytes long, as RFC 5280 requires.
         BigInteger.valueOf(serial.getMostSignificantBits() & Long.MAX_VALUE)
             .shiftLeft(Long.SIZE)
             .add(new BigInteger(Long.toUnsignedString(serial.getLeastSignificantBits()))),

@@ -49,7 +49,7 @@ public record Pem(String source, String text) {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----.*?-----END \\1-----", Pattern.DOTALL);
 
-  /// The content of a file.
+  /// Creates an instance from the bytes of a file.
   public static Pem of(String source, byte[] content) {
     return new Pem(source, new String(content, StandardCharsets.ISO_8859_1));
   }
@@ -91,7 +91,8 @@ public record Pem(String source, String text) {
         .collect(Collectors.joining());
   }
 
-  /// Describes a file that lacks the wanted block, without quoting it.
+  /// Describes the content for the error message about a missing PEM block. It quotes only block
+  /// types, because the content may be secret.
   private String describeContent() {
     List<String> types = BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
     if (!types.isEmpty()) {
@@ -103,7 +104,8 @@ public record Pem(String source, String text) {
     return text.isBlank() ? "it is empty" : "it is not in PEM format";
   }
 
-  /// The first key: RSA, EC or Ed25519; PKCS#8, PKCS#1 or SEC 1.
+  /// Parses the first private key, which may be an RSA, EC or Ed25519 key in PKCS#8, PKCS#1 or SEC
+  /// 1 format.
   public PrivateKey privateKey() throws IOException {
     PrivateKeyInfo info = keyInfo();
     try {
@@ -130,7 +132,7 @@ public record Pem(String source, String text) {
             });
   }
 
-  /// The first public key, alone or in a certificate.
+  /// Parses the first public key, from either a public key block or a certificate.
   public PublicKey publicKey() throws IOException {
     return new JcaPEMKeyConverter()
         .getPublicKey(

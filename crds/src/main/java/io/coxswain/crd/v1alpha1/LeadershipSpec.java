@@ -26,7 +26,8 @@ public record LeadershipSpec(
   /// The default, which has no preferences.
   public static final LeadershipSpec STANDARD = new LeadershipSpec(null, null);
 
-  /// Whether a zone meets the preference. An unknown zone does only if no zone is preferred.
+  /// Whether `zone` is among the preferred zones. If none is preferred, this is true for every
+  /// zone, even an unknown one.
   public boolean prefers(Optional<String> zone) {
     return preferredZones == null
         || preferredZones.isEmpty()

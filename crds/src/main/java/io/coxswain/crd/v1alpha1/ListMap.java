@@ -5,8 +5,9 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 
-/// Marks a list as a map keyed by one field, so that server-side apply merges its entries; the
-/// generator has no annotation of its own for it. The customizer's input reads `list by key`.
+/// Marks a list as a map keyed by one field, so that server-side apply merges its entries. The CRD
+/// generator has no annotation for this. The customizer's input has the form `LIST by KEY`, such as
+/// `users by name`.
 public final class ListMap implements SchemaCustomizer.Customizer {
   @Override
   public JSONSchemaProps apply(

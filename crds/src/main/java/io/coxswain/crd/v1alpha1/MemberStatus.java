@@ -34,7 +34,7 @@ public record MemberStatus(
     @JsonPropertyDescription("UID of the PVC that holds the member's data.") @Size(max = 64) @Nullable String volumeUid)
     implements MemberStatusBuilder.With {
 
-  /// A member whose PVC is not known.
+  /// Creates a status without `volumeUid`.
   ///
   /// @deprecated Use [MemberStatusBuilder].
   @Deprecated(since = "0.4.0")

@@ -3,9 +3,9 @@ package io.coxswain.crd.v1alpha1;
 /// CEL expressions about the status of a StoreCluster before an update. Transition rules append
 /// them as exceptions.
 final class OldStatus {
-  /// The start of a clause that continues with a field's path and [#WAS_PRUNED]. The clause is true
-  /// if the operator reports that an older CRD pruned that field, so that the user can set it
-  /// again.
+  /// The start of a CEL clause, used as `OR_FIELD + path + WAS_PRUNED`. The clause is true if the
+  /// operator reports that an older CRD pruned the field at that path. It lets the user set the
+  /// field again.
   static final String OR_FIELD =
       " || (has(oldSelf.status) && has(oldSelf.status.conditions) &&"
           + " oldSelf.status.conditions.exists(c, has(c.reason) && c.reason == 'FieldsPruned' &&"

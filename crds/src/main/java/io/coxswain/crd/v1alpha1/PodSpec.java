@@ -62,7 +62,7 @@ public record PodSpec(
                 + " three IDs have no default, so that the platform can assign them.")
         @Nullable PodSecurityContext securityContext)
     implements PodSpecBuilder.With {
-  /// Pods with the default security context.
+  /// Creates a spec with the default security context.
   ///
   /// @deprecated Use [PodSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -90,13 +90,13 @@ public record PodSpec(
         null);
   }
 
-  /// Pods that differ from the default in their resources alone.
+  /// Creates a spec with these resources and defaults for all other fields.
   public static PodSpec of(@Nullable Resources resources) {
     return PodSpecBuilder.builder().resources(resources).build();
   }
 
-  /// The lowest accepted memory limit. With less, a member is OOM-killed under light load: with
-  /// 160Mi, by the fourth value of 700 kB.
+  /// The lowest accepted memory limit. With less, a member is OOM-killed under light load. For
+  /// example, writing four values of 700 kB kills a member that has 160Mi.
   public static final String MEMORY_LIMIT_MIN = "256Mi";
 
   /// The default memory limit, used unless the spec sets a limit or requests more memory.
@@ -187,7 +187,7 @@ public record PodSpec(
           @JsonProperty("ephemeral-storage")
           @Nullable Quantity ephemeralStorage)
       implements PodSpecAmountsBuilder.With {
-    /// CPU and memory only.
+    /// Creates amounts without ephemeral storage.
     ///
     /// @deprecated Use [PodSpecAmountsBuilder].
     @Deprecated(since = "0.4.0")

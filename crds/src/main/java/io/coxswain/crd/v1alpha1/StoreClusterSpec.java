@@ -193,7 +193,8 @@ public record StoreClusterSpec(
         null);
   }
 
-  /// The wanted number of voters, with the schema's default filled in.
+  /// The desired number of voters, with the schema's default filled in. It is 0 for a site that is
+  /// leaving the cluster.
   public int wantedReplicas() {
     if (site != null && site.leaves()) {
       return 0;

@@ -71,7 +71,7 @@ public record StoreSpec(
                 + " docs/sick-members.md. Default: true.")
         @Nullable Boolean redirectClients)
     implements StoreSpecBuilder.With {
-  /// Without `redirectClients`.
+  /// Creates a spec without `redirectClients`.
   ///
   /// @deprecated Use [StoreSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -95,7 +95,7 @@ public record StoreSpec(
         null);
   }
 
-  /// Without limits on prefixes.
+  /// Creates a spec without `prefixLimits` and `redirectClients`.
   ///
   /// @deprecated Use [StoreSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -117,7 +117,7 @@ public record StoreSpec(
         null);
   }
 
-  /// Only the quota and the compaction.
+  /// Creates a spec that sets only the quota and the compaction.
   ///
   /// @deprecated Use [StoreSpecBuilder].
   @Deprecated(since = "0.4.0")

@@ -195,12 +195,12 @@ public record StoreTaskSpec(
     return on(cluster).giveUpSite(new OtherSite(site)).build();
   }
 
-  /// Makes this site the owner.
+  /// Makes this site the owner, whose spec sets the cluster-wide settings.
   public static StoreTaskSpec takeOwnership(String cluster, @Nullable Boolean acceptDifferences) {
     return on(cluster).takeOwnership(new TakeOwnership(acceptDifferences)).build();
   }
 
-  /// Ends another site's turn.
+  /// Ends another site's turn, the lock that lets one site at a time stop a voter.
   public static StoreTaskSpec endTurn(String cluster, String site) {
     return on(cluster).endTurn(new OtherSite(site)).build();
   }
@@ -259,7 +259,7 @@ public record StoreTaskSpec(
           @Size(max = 16)
           @Nullable List<@Size(max = 63) String> abandonSites)
       implements StoreTaskSpecRecoverQuorumBuilder.With {
-    /// For a cluster in one site.
+    /// Creates a request without `abandonSites`, for a single-site cluster.
     ///
     /// @deprecated Use [StoreTaskSpecRecoverQuorumBuilder].
     @Deprecated(since = "0.4.0")
@@ -281,7 +281,7 @@ public record StoreTaskSpec(
           String site)
       implements StoreTaskSpecOtherSiteBuilder.With {}
 
-  /// Makes a site the owner.
+  /// Makes a site the owner, whose spec sets the cluster-wide settings.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -53,7 +53,7 @@ public record StoreTaskStatus(
       @JsonPropertyDescription("Raft index of the cluster's previous promotion, or 0.")
           @Nullable Long promotionIndex)
       implements StoreTaskStatusBegunBuilder.With {
-    /// For a task other than a promotion.
+    /// Creates the record without `promotionIndex`, for a task other than a promotion.
     ///
     /// @deprecated Use [StoreTaskStatusBegunBuilder].
     @Deprecated(since = "0.4.0")

@@ -55,7 +55,7 @@ public record UpdateSpec(
 
   private static final int MIN_STABLE_SECONDS = 10;
 
-  /// With the default soak time.
+  /// Creates a spec with the default `featureLevelSoak`.
   ///
   /// @deprecated Use [UpdateSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -83,7 +83,8 @@ public record UpdateSpec(
     return type == Type.ON_DELETE;
   }
 
-  /// How long all members must have been healthy, with the schema's default filled in.
+  /// How long all members must be healthy before the next one restarts, with the schema's default
+  /// filled in.
   public Duration stable() {
     return Duration.ofSeconds(minStableSeconds == null ? MIN_STABLE_SECONDS : minStableSeconds);
   }

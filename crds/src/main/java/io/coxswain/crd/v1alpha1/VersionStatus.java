@@ -25,7 +25,7 @@ public record VersionStatus(
         @Nullable FeatureLevelStatus featureLevel)
     implements VersionStatusBuilder.With {
 
-  /// Without a feature level.
+  /// Creates a status without `featureLevel`.
   ///
   /// @deprecated Use [VersionStatusBuilder].
   @Deprecated(since = "0.4.0")

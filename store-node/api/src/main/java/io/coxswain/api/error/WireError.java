@@ -98,8 +98,8 @@ public enum WireError {
     this(code, code, text);
   }
 
-  /// For errors that etcd sends with a different code than its catalogue lists, because
-  /// `v3rpc/util.go` returns their client-side form. Coxswain sends the same code as etcd.
+  /// Creates an error that etcd sends with a different code than its catalogue lists, because
+  /// `v3rpc/util.go` returns the error's client-side form. Coxswain sends the same code as etcd.
   WireError(Code catalogueCode, Code sentCode, String text) {
     this.catalogueCode = catalogueCode;
     this.status = sentCode.toStatus().withDescription("etcdserver: " + text);
