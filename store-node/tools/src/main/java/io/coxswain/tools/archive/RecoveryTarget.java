@@ -29,7 +29,7 @@ public record RecoveryTarget(
     return revision.orElse(Long.MAX_VALUE);
   }
 
-  /// Whether a restore would begin with the backup `id` rather than with `base`, judging by the time in that ID alone.
+  /// Whether a restore would begin with the backup `id` rather than with `base`, based on the time in that ID alone.
   boolean prefers(String id, Manifest base) {
     return backup.isEmpty()
         && revision.isEmpty()

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /// The part of the peer network with which members check each other's health. Thread-safe; nothing blocks.
 public interface HealthLinks {
 
-  /// Sends the report to every member, and a keepalive on each idle append connection. Either may
+  /// Sends the report to every member, and a keepalive on each writable append connection. Either may
   /// be lost.
   void broadcast(HealthReport report);
 
