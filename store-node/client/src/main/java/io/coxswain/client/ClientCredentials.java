@@ -17,7 +17,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of a Kubernetes Secret, each of which may be missing: `ca.crt`, `tls.crt`, `tls.key`, `username`, `password`.
+/// A client's TLS and login credentials, named as in a Kubernetes Secret: `ca.crt`, `tls.crt`,
+/// `tls.key`, `username` and `password`. Each entry is optional.
 public final class ClientCredentials {
   public static final String CA_CERTIFICATE = "ca.crt";
   public static final String CERTIFICATE = "tls.crt";
@@ -25,7 +26,8 @@ public final class ClientCredentials {
   public static final String USERNAME = "username";
   public static final String PASSWORD = "password";
 
-  /// Tried if the password is rejected, as by a standby that has not replayed its change.
+  /// The entry with the fallback password, which is tried if the current one is rejected. A standby
+  /// that has not replayed a password change still expects the old password.
   public static final String PREVIOUS_PASSWORD = "previous-password";
 
   private final String origin;

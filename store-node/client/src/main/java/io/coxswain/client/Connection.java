@@ -96,8 +96,8 @@ public final class Connection implements AutoCloseable {
     return member == null ? Optional.empty() : read.emptyIf(_ -> true).on(member);
   }
 
-  /// Sends a read to all members in parallel, and stays with the one whose response has the lowest
-  /// rank. Rank 0 ends the search, so that an unresponsive member does not delay it.
+  /// Sends a read to all members in parallel, and keeps the connection to the member whose response
+  /// has the lowest rank. Rank 0 ends the search, so that an unresponsive member does not delay it.
   ///
   /// @throws StatusRuntimeException the first member's failure, if none responds
   @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/// Reads the Raft log from a member that still has the requested entries. It stays with that
-/// member, because a new connection costs a TLS handshake and a login. A read returns a response
-/// that [#isReleased] only if no reachable member has the entries.
+/// Reads the Raft log from a member that still has the requested entries. The reader keeps using
+/// that member, because a new connection costs a TLS handshake and a login. [#isReleased] is true
+/// for a returned response only if no reachable member has the entries.
 public final class LogReader implements AutoCloseable {
   /// After this many reads from the leader, the reader looks for a follower again.
   private static final int READS_AT_LEADER_MAX = 200;

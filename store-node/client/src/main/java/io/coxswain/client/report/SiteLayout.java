@@ -16,7 +16,7 @@ public record SiteLayout(MembershipStatus membership) {
     return member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
   }
 
-  /// The default instance if the member has no site, or has not published it yet.
+  /// Returns the member's site, or the default instance if it has none or has not published it yet.
   public Site siteOf(long memberId) {
     return membership.getSitesList().stream()
         .filter(one -> one.getMemberId() == memberId)

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One site and its measurements. Null means unknown or none.
+/// One site and its measurements. A null component is unknown or does not apply.
 ///
-/// @param roundTripMillis to each site that this one reaches
-/// @param expectedWriteMillis the mean latency of the cluster's writes with the leader here
+/// @param roundTripMillis the round-trip time to each reachable site, by site name
+/// @param expectedWriteMillis the cluster's mean write latency if the leader were in this site
 public record SiteSummary(
     String name,
     @Nullable String role,

@@ -17,7 +17,7 @@ import java.util.Set;
 public record Connectivity(
     long self, List<Long> voters, Map<Long, HealthReport> reports, Set<Long> refusing) {
 
-  /// The default instance if the member has not reported.
+  /// Returns the member's health report, or the default instance if it has not reported.
   public HealthReport report(long member) {
     return reports.getOrDefault(member, HealthReport.getDefaultInstance());
   }
@@ -32,7 +32,7 @@ public record Connectivity(
     return LinkHealth.getDefaultInstance();
   }
 
-  /// The worse of the two ends' views.
+  /// Returns the state of the link between two members. If they disagree, the worse state applies.
   State state(long one, long other) {
     if (one == other) {
       return State.VERIFIED;
@@ -42,7 +42,7 @@ public record Connectivity(
     return there.compareTo(back) > 0 ? there : back;
   }
 
-  /// Whether a link is known to be in this state or a better one.
+  /// Whether the link's state is known, and is `worst` or better.
   boolean isAtLeast(State worst, long one, long other) {
     State state = state(one, other);
     return state != State.UNKNOWN && state.compareTo(worst) <= 0;
@@ -53,7 +53,8 @@ public record Connectivity(
     return state == State.BLOCKED || state == State.SILENT;
   }
 
-  /// The voters to which a member has a link in this state or a better one. A voter reaches itself.
+  /// Returns the voters whose link to the member is in state `worst` or better. A voter reaches
+  /// itself.
   List<Long> reached(long member, State worst) {
     List<Long> reached = new ArrayList<>(voters);
     reached.removeIf(voter -> !isAtLeast(worst, member, voter));
@@ -88,10 +89,12 @@ public record Connectivity(
     return latest.getLeaderId();
   }
 
-  /// Whether a leader reaches a quorum and commits.
+  /// Whether there is a leader that reaches a quorum and commits entries.
   ///
-  /// Late links do not count. When a leader fails, every follower therefore knows that the others have lost it too, before its own link
-  /// counts as broken. A leader of an older release sends no report, and is taken to work while this member hears it.
+  /// A link in state `LATE` does not count towards the quorum. So when a leader fails, each
+  /// follower learns that the others have lost the leader too before its own link counts as broken.
+  /// A leader of an older release sends no report, and counts as working while this member's link
+  /// to it is up.
   boolean leaderWorks() {
     long leader = leader();
     return leader != 0
@@ -109,7 +112,7 @@ public record Connectivity(
     return report(member).getSickness() != Sickness.NONE || report(member).getRecovering();
   }
 
-  /// Whether the member has just been heard, here or by a member that reports to this one.
+  /// Whether this member, or one that reports to it, has recently received a message from `member`.
   boolean isRunning(long member) {
     return reports.containsKey(member)
         || reports.values().stream()
@@ -118,7 +121,8 @@ public record Connectivity(
                 state -> state == State.VERIFIED || state == State.UP || state == State.BLOCKED);
   }
 
-  /// A voter that nobody hears may be down, so its links do not count.
+  /// Returns the broken links between running voters. A voter from which no member receives
+  /// messages may be down, so its links are excluded.
   List<MemberPair> brokenLinks() {
     List<MemberPair> broken = new ArrayList<>();
     for (long one : voters) {

@@ -123,7 +123,8 @@ final class MemberMetrics {
     metrics.registerCallback(MEMORY_PART_MAX, () -> bytesMax, part);
   }
 
-  /// Netty takes its buffers from the JVM's pool, so its own counter must not be added.
+  /// Returns the direct memory in use. Netty allocates from the JVM's pool, so Netty's own counter
+  /// must not be added.
   static long directBytes() {
     return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
         .filter(pool -> pool.getName().equals("direct"))

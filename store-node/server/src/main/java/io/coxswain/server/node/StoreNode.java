@@ -70,7 +70,8 @@ import org.slf4j.LoggerFactory;
 public final class StoreNode {
   private static final Logger LOG = LoggerFactory.getLogger(StoreNode.class);
 
-  /// Logins wait in `PasswordHasher`, which submits one task at a time.
+  /// The mailbox bounds of the password hashing lane. They are small because logins queue in
+  /// `PasswordHasher`, which submits one task at a time.
   private static final Lanes.Bounds HASHING = new Lanes.Bounds(2, 1, 1);
 
   private static final Lanes.Bounds EXPORTS = new Lanes.Bounds(64, 1, 64);

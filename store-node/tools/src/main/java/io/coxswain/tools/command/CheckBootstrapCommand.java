@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// Asks the other site before a new primary is bootstrapped.
+/// Checks whether the remote cluster holds data, before a new primary is bootstrapped in this site.
 @Command(
     name = "check-bootstrap",
     description =

@@ -36,7 +36,7 @@ final class PairOptions {
     return new Pair(local(), remote(), memory);
   }
 
-  /// Runs a command over connections of its own.
+  /// Runs `call` with a promoter that uses new connections, and closes them afterwards.
   void withPromoter(Consumer<String> progress, PromoterCall call) throws IOException {
     try (GrpcCluster ours = local();
         GrpcCluster theirs = remote()) {

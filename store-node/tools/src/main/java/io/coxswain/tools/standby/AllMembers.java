@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 
 /// Sends a read to all members of a cluster in parallel. Not thread-safe.
 final class AllMembers implements AutoCloseable {
-  /// Channels are reused, because each costs a login. They are replaced to find new members, and to
-  /// test the current credentials.
+  /// Channels are reused for this many calls, because each new channel costs a login. They are then
+  /// reopened to discover new members and to test the current credentials.
   private static final int CALLS_PER_CHANNEL = 30;
 
   private final Endpoints endpoints;

@@ -14,7 +14,7 @@ import java.util.Optional;
 public interface Cluster {
   StandbyStatus describe() throws IOException;
 
-  /// Like [#describe], but returns empty unless the cluster responds almost at once.
+  /// Like [#describe], but returns empty unless the cluster responds within a short timeout.
   Optional<StandbyStatus> describePromptly() throws IOException;
 
   /// Describes the members that respond, and fails if none does.

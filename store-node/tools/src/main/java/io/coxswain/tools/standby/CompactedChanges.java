@@ -16,7 +16,8 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
-/// Finds the net effect of lost revisions that a fenced cluster has compacted, by comparing its keys with those of its successor. It reports in key order.
+/// Finds the net effect of lost revisions that a fenced cluster has compacted, by comparing its
+/// keys with those of the promoted cluster. Changes are reported in key order.
 final class CompactedChanges {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
   private static final Comparator<ByteString> KEY_ORDER =
@@ -30,13 +31,15 @@ final class CompactedChanges {
   private final long compacted;
   private final Consumer<Event> events;
 
-  /// The successor's next keys among those that both clusters had before the lost revisions.
+  /// The promoted cluster's keys that were created before the first lost revision, and that have
+  /// been fetched but not yet compared.
   private final Deque<ByteString> inherited = new ArrayDeque<>();
 
-  /// Empty after the last page.
+  /// The start key of the next page to read from the promoted cluster, or empty after the last
+  /// page.
   private ByteString promotedFrom = ZERO;
 
-  /// Where the scan continues if it is repeated at another member.
+  /// The key at which the scan of the fenced cluster resumes if it is retried on another member.
   private ByteString fencedFrom = ZERO;
 
   /// @param first the first lost revision

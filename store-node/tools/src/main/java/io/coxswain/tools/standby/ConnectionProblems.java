@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Explains problems with the access to a cluster by its URLs and credential files.
+/// Turns connection and login failures into messages that name the URL or credential file to check.
 public final class ConnectionProblems {
   private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
 

@@ -32,8 +32,8 @@ final class Epochs {
         .anyMatch(incarnation -> Incarnations.isCurrentOrEarlier(other, incarnation));
   }
 
-  /// Whether the last promotion of `promoted` ended the epoch that `other` is in. A standby that
-  /// replays a log is in the epoch of its position there.
+  /// Whether the last promotion of `promoted` supersedes the current epoch of `other`. If `other`
+  /// is a replicating standby, its epoch is determined by the position that it has replayed.
   static boolean isLater(StandbyStatus promoted, StandbyStatus other) {
     Promotion promotion = promoted.getState().getPromotion();
     LogPosition replayed = other.getState().getPrimary();

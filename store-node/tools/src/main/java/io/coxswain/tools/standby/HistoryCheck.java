@@ -7,7 +7,7 @@ import io.coxswain.tools.standby.PairTable.Match;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Detects that the local standby has other data than its primary, and records that.
+/// Detects and records that the local standby's data has diverged from its primary's.
 final class HistoryCheck {
   private HistoryCheck() {}
 

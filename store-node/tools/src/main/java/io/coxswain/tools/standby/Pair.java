@@ -6,7 +6,8 @@ import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.tools.standby.PairTable.Match;
 import java.io.IOException;
 
-/// Both clusters, as one thread in the local site reaches them.
+/// The clients of the local and the remote cluster of a primary and standby pair. Each thread needs
+/// its own instance.
 public record Pair(Cluster local, Cluster remote, PairMemory memory) {
   Match observe() throws IOException {
     return observe(local.describe());

@@ -5,7 +5,8 @@ import io.coxswain.api.standby.StandbyStatus;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What the threads of one process have learned about a pair. Thread-safe.
+/// Holds the remote cluster's last status and highest revision, and any detected divergence, for
+/// all threads of the process. Thread-safe.
 public final class PairMemory {
   private Optional<StandbyStatus> remote = Optional.empty();
   private long highestRemoteRevision;

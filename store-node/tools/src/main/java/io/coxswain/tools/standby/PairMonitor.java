@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class PairMonitor {
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /// About an hour.
+  /// The clusters' hashes are compared once per this many checks, which is about hourly.
   static final int CHECKS_PER_COMPARISON = 360;
 
   private final Pair pair;
@@ -29,7 +29,7 @@ public final class PairMonitor {
     this.pair = pair;
   }
 
-  /// The monitor's fields of the replicator's report.
+  /// Returns the part of the replicator's report that this monitor fills in.
   ReplicatorReport report() {
     return report;
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// The states of a pair and the transitions that they allow, as pure functions of both clusters'
 /// statuses. Each row is tried with the clusters in both orders, so both sites find the same state.
 public final class PairTable {
-  /// What the replicators do to a row's second cluster.
+  /// The action that a replicator applies to the second cluster of a matching row.
   enum Action {
     NONE,
     ATTACH,
@@ -155,7 +155,7 @@ public final class PairTable {
         .orElseThrow();
   }
 
-  /// Whether a new primary may start beside a cluster that responds.
+  /// Decides from the remote cluster's status whether a new, empty primary may be bootstrapped.
   public static BootstrapVerdict bootstrapBeside(StandbyStatus remote) {
     return remote.getRevision() > 1 || !remote.getState().equals(StandbyState.getDefaultInstance())
         ? BootstrapVerdict.REMOTE_HAS_DATA
@@ -171,7 +171,8 @@ public final class PairTable {
   }
 
   private static boolean supersedes(StandbyStatus first, StandbyStatus second) {
-    // Each seems later than the other only if a cluster has reused indexes in one incarnation.
+    // Both promotions can appear to be the later one, but only if a cluster has reused log indexes
+    // within one incarnation.
     return isPrimary(first)
         && !isFenced(second)
         && Epochs.isLater(first, second)
@@ -191,7 +192,7 @@ public final class PairTable {
     return at.getIncarnation() == successor.getIncarnation() && at.getIndex() == 0;
   }
 
-  /// Whether the log of `source` continues the standby's history.
+  /// Whether the standby can continue to replay the Raft log of `source`.
   private static boolean replays(StandbyStatus standby, StandbyStatus source) {
     StandbyState state = standby.getState();
     return state.getPrimary().getIncarnation() == source.getIncarnation()

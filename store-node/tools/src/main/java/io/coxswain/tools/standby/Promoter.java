@@ -50,7 +50,7 @@ public final class Promoter {
       requireNoObstacle(match);
       compareData();
       catchUp();
-      // The comparison can take minutes.
+      // Check again, because comparing the data can take minutes.
       requireNoObstacle(observe(pair.local().describe()));
     }
     try {
@@ -158,7 +158,8 @@ public final class Promoter {
             "this cluster was not promoted, because its successor responds: " + match.message());
       }
       if (match.state() == PairState.ATTACHING && match.localIsSecond()) {
-        // The promotion then counts as later than the other cluster's.
+        // Attach first, so that the forced promotion is ordered after the other cluster's
+        // promotion.
         replicator.attach(match);
       }
     }

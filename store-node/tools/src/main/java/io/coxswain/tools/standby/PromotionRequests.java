@@ -45,7 +45,7 @@ public final class PromotionRequests {
     }
   }
 
-  /// Carries out a request over connections of its own.
+  /// Executes a request, using new connections to both clusters.
   public interface Promotion {
     void run(Kind kind, Consumer<String> progress) throws IOException;
   }

@@ -16,15 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Carries out the automatic transitions of the [PairTable], step by step. Not thread-safe, except
-/// for [#status()].
+/// Executes the automatic transitions of the [PairTable], one step at a time. Not thread-safe,
+/// except for [#status()].
 public final class Replicator {
   /// The minimum size of the replay window, in entries. A member accepts a range deletion or a
   /// lease revocation only on its own. The window then shrinks, so that a long run of such entries
   /// is not resent with every request.
   private static final int WINDOW_MIN = 16;
 
-  /// A step reads the log up to this many times, so that a catch-up spends few round trips on statuses.
+  /// A step reads the log up to this many times, so that a standby that is catching up does not
+  /// fetch both clusters' statuses before every read.
   private static final int READS_PER_STEP = 10;
 
   private final Pair pair;
@@ -58,7 +59,8 @@ public final class Replicator {
     return status;
   }
 
-  /// Whether the comparison before the first replay had a result.
+  /// Whether the hashes matched in the comparison before the first replay. False if that comparison
+  /// has not run, or a compaction made it inconclusive.
   boolean hashesMatched() {
     return hashesMatched;
   }
@@ -199,7 +201,7 @@ public final class Replicator {
       if (!Failures.is(failed, WireError.NO_SPACE) || !SpaceAlarms.disarmIfRepaired(pair)) {
         throw failed;
       }
-      // A member that is still full raises the alarm again soon, so the retry cannot wait.
+      // Retry immediately, because a member that is still full soon raises the alarm again.
       status = pair.local().change(change);
     }
   }

@@ -6,13 +6,15 @@ import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmType;
 import java.io.IOException;
 
-/// Disarms the NOSPACE alarms of the local standby after its primary was repaired. Keys that fill
-/// the primary's memory fill the standby's too, whose alarm then blocks the replay of the repair.
+/// Disarms the local standby's NOSPACE alarms after space was freed on its primary. Keys that fill
+/// the primary's memory also fill the standby's, and the standby's alarm then blocks the replay of
+/// the entries that free the space.
 final class SpaceAlarms {
   private SpaceAlarms() {}
 
-  /// Disarms the alarm of each member that has free disk space and the primary's memory for keys, if
-  /// the primary has no alarm. Such a member can hold whatever the primary held.
+  /// If the primary has no alarm, disarms the alarm of each standby member that has free disk space
+  /// and at least as much memory for keys as the primary. Such a member can hold whatever the
+  /// primary held.
   ///
   /// @return whether an alarm was disarmed
   static boolean disarmIfRepaired(Pair pair) throws IOException {

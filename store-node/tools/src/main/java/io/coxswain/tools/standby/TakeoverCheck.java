@@ -14,7 +14,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Answers whether the standby could take over now. It works in either site, and changes nothing.
+/// Checks whether the standby is ready to be promoted. The check is read-only and works in either
+/// site.
 public final class TakeoverCheck {
   private final Set<Obstacle> obstacles = new LinkedHashSet<>();
 
@@ -36,7 +37,8 @@ public final class TakeoverCheck {
         .build();
   }
 
-  /// The part of the check that needs no call to the primary, for a cluster that was just forced.
+  /// Runs the checks that need no call to the old primary, after a forced promotion of the local
+  /// cluster.
   static List<Obstacle> afterForce(Pair pair) throws IOException {
     TakeoverCheck check = new TakeoverCheck();
     check.checkLimits(

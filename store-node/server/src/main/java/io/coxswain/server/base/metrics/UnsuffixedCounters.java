@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// The counters whose names do not end in `_total`: the Prometheus client would add it, so they are written here, in the text format
-/// 0.0.4. Thread-safe.
+/// Holds the counters whose names do not end in `_total`. The Prometheus client would add that
+/// suffix, so this class writes them itself, in the text format 0.0.4. Thread-safe.
 final class UnsuffixedCounters {
   private final Map<MetricFamily, ConcurrentMap<List<String>, LongAdder>> counted =
       Collections.synchronizedMap(new HashMap<>());

@@ -11,8 +11,8 @@ public enum FeatureLevel {
   ONE(1, 2),
   /// Release 0.3, which adds the stored feature level and the cluster's incarnation ID.
   TWO(2, 3),
-  /// Release 0.4: a quorum recovery starts a new incarnation, and a cluster of a pair stores the
-  /// cause of its fence and a divergence.
+  /// Release 0.4, in which a quorum recovery starts a new incarnation. A primary or standby also
+  /// stores why it was fenced, and whether it has diverged.
   THREE(3, 4);
 
   public static final FeatureLevel LOWEST = ONE;

@@ -9,10 +9,12 @@ import io.coxswain.server.base.world.Clock;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/// Completes a verdict with the fields that depend on earlier checks. For the [HealthMonitor]'s lane.
+/// Adds the fields that depend on earlier checks to the result of a health check. Confined to the
+/// [HealthMonitor]'s lane.
 final class HealthHistory {
 
-  /// Readiness that flaps stalls rolling updates.
+  /// How long a member stays unready after it was sick. Without this delay, readiness could flap
+  /// and stall rolling updates.
   private static final long RECOVERY_MILLIS = 3000;
 
   private final LongFunction<String> names;
@@ -34,7 +36,8 @@ final class HealthHistory {
     if (verdict.getLeaderWorks()) {
       leaderWorkedMillis = nowMillis;
     }
-    // After a loss of quorum no member is ready, so a wait would prolong the outage.
+    // Delay readiness only if the member was sick while the leader worked. After a loss of quorum
+    // no member is ready, so the delay would prolong the outage.
     boolean besideLeader = sick && verdict.getLeaderWorks();
     if (besideLeader && sickBesideLeader) {
       recoveredMillis = nowMillis + RECOVERY_MILLIS;

@@ -44,7 +44,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   /// etcd.
   private static final int LEADERLESS_ELECTIONS = 3;
 
-  /// A new cluster raises its feature level well within this time.
+  /// The delay before warning that the feature level is too low for `--site`. A new cluster raises
+  /// its level well within this time.
   private static final long LEVEL_WAIT_NANOS = 30_000_000_000L;
 
   private final Mailbox<Event> mailbox;
@@ -265,7 +266,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
         .forEach(this::disarm);
   }
 
-  /// The leader proposes one step at a time, so that the requests of clients are applied between the steps.
+  /// On the leader, proposes the next step of measuring new tenants' MVCC history. Only one step is
+  /// in flight, so that client requests are applied between the steps.
   private void countTenantHistory() {
     if (actingTerm == 0 || countingHistory || !member.state().tenantSpace().isCounting()) {
       return;

@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures the network path to one member, across all links to it. Thread-safe.
 public final class LinkMeter {
-  /// A peer counts as heard for this long after a probe. It sends two probes a second.
+  /// Telemetry reports a peer as `heard` for this long after its last probe arrived. Peers send two
+  /// probes a second.
   private static final long HEARD_NANOS = 3_000_000_000L;
 
   private final long peer;
@@ -72,7 +73,7 @@ public final class LinkMeter {
     roundTrips.recordLosses(nowNanos, segments);
   }
 
-  /// Records the kernel's figures.
+  /// Records the kernel's TCP_INFO statistics.
   ///
   /// @param direct whether the connection ends at the other member, and not at a proxy
   public void recordTcpInfo(long nowNanos, TcpInfo kernel, boolean direct) {

@@ -114,7 +114,7 @@ final class RoundTrips {
     if (direct && kernel.minimumMicros() > 0) {
       long smoothed = MICROSECONDS.toNanos(kernel.roundTripMicros());
       distance.recordKernelRtt(nowNanos, MICROSECONDS.toNanos(kernel.minimumMicros()), smoothed);
-      // One late acknowledgement raises this by five eighths of its delay.
+      // One late ACK raises this estimate by five eighths of the ACK's delay.
       kernelTailNanos = smoothed + 2 * MICROSECONDS.toNanos(kernel.variationMicros());
     } else {
       distance.clearKernelRtt();

@@ -33,7 +33,7 @@ public final class DiskMeter {
 
   private long persistedNanos;
 
-  /// The monitor of this object guards both it and `syncedNanos`.
+  /// Tracks the fastest recent fsync. Its monitor also guards `syncedNanos`.
   private final WindowedMinimum floor = new WindowedMinimum(FLOOR_SECONDS);
 
   private long syncedNanos;

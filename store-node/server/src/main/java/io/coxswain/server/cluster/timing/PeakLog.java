@@ -14,7 +14,8 @@ public final class PeakLog {
   /// Shorter delays are normal scheduling noise.
   public static final Duration NOISE = Duration.ofMillis(20);
 
-  /// The planner of an earlier release estimates a tail from this many peaks. It may lead during an upgrade.
+  /// The maximum number of peaks in the summary's tail statistics. Earlier releases tune timeouts
+  /// from those statistics, and such a member may be the leader during an upgrade.
   private static final int EXCEEDANCES_MAX = 50;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
@@ -24,7 +25,7 @@ public final class PeakLog {
   private final long thresholdNanos;
   private final long windowNanos;
 
-  /// The newest first.
+  /// The peaks in the window, newest first.
   private final ArrayDeque<Peak> peaks = new ArrayDeque<>();
 
   private record Peak(long atNanos, long nanos) {}

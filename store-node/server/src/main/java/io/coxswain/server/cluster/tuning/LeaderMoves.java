@@ -75,8 +75,8 @@ final class LeaderMoves {
     });
   }
 
-  /// Drops the voters that the health check excludes, so that a transfer does not undo its move to
-  /// the best-connected voter.
+  /// Removes the voters that the health check marks as ineligible to lead. A transfer to one of
+  /// them would undo the health check's own transfer to the best-connected voter.
   private List<Long> wellConnected(List<Long> voters) {
     List<Long> ineligible = health.get().getIneligibleIdsList();
     return voters.stream().filter(id -> !ineligible.contains(id)).toList();

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// This member's last hour of round trips, pauses, fsyncs and timeouts, for `kubectl coxswain timing`. Tuning does not read it, and it is not
-/// sent to other members. Thread-safe.
+/// Keeps this member's last hour of round trips, pauses, fsyncs and timeouts, for `kubectl coxswain
+/// timing`. The history is not used for tuning or sent to other members. Thread-safe.
 public final class TuningHistory {
   static final Duration WINDOW = Duration.ofHours(1);
   static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -29,7 +29,8 @@ public final class TuningHistory {
   private final Meters meters;
   private final Clock clock;
 
-  /// The oldest first. Only the last can be shorter than [#INTERVAL], which bounds their number.
+  /// The samples, oldest first. Each but the last covers at least [#INTERVAL], which bounds their
+  /// number.
   private final List<Dated<TimingSample>> samples = new ArrayList<>();
 
   private final List<Dated<TimingEpoch>> epochs = new ArrayList<>();

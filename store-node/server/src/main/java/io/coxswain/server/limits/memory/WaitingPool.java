@@ -84,7 +84,8 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
     return used() == 0 || used() + bytes <= limits.capacity;
   }
 
-  /// Whether the pool is used up, others are due first, or `bytes` would exceed the holder's limit.
+  /// Whether a request would have to wait: the pool is full, other entries are queued ahead of it,
+  /// or `bytes` would exceed the holder's limit.
   public boolean isFull(Holder holder, long bytes) {
     return used() >= limits.capacity
         || exceedsShare(holder, bytes)
@@ -176,8 +177,10 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
         .orElse(null);
   }
 
-  /// Returns the largest holder's old grants, oldest first, if it has more than the starved entry's
-  /// holder would have. This catches clients that are very slow but never stall.
+  /// Returns the grants that may be evicted for a starved entry, oldest first. They are the largest
+  /// holder's grants that are at least [Limits#starvedNanos()] old, provided that it holds more
+  /// than both its share and what the starved entry's holder would hold. This catches clients that
+  /// are very slow but never stall.
   public List<T> evictableFor(T starved) {
     long level = Math.max(holdings.heldBy(starved.holder) + starved.bytes, limits.share);
     return olderThan(limits.starvedNanos, holdings.itemsOfLargestAbove(level).stream()).toList();

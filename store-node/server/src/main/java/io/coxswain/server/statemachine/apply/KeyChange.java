@@ -4,7 +4,8 @@ import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.storage.mvcc.Change;
 
-/// The change of one key, with the request that made it. On a standby, that is the primary's request.
+/// The change of one key, with the user and the kind of request that made it. On a standby, both
+/// describe the original request to the primary.
 ///
 /// @param user empty without authentication, and for a member's own requests
 public record KeyChange(Event event, String user, Cause cause) {

@@ -78,7 +78,8 @@ public final class ReplicatedState implements StateMachine {
   private volatile AppliedMetadata appliedMetadata;
   private volatile String clusterVersion;
 
-  /// Published together with the data, so that no read sees a promotion with the data before it.
+  /// The role is published together with the data, so that a read that sees a promotion also sees
+  /// all data written before it.
   private volatile ClusterRole role;
 
   /// The metadata including unpublished entries. Equals [#appliedMetadata] between groups.
@@ -176,7 +177,7 @@ public final class ReplicatedState implements StateMachine {
     return alarms.raised();
   }
 
-  /// Thread-safe.
+  /// Returns the cluster's role as of the last published group. Thread-safe.
   public ClusterRole role() {
     return role;
   }
@@ -194,7 +195,7 @@ public final class ReplicatedState implements StateMachine {
     return auth;
   }
 
-  /// Thread-safe.
+  /// Returns the current cross-site coordination record. Thread-safe.
   public CoordinationRecord coordination() {
     return coordination.current();
   }
@@ -220,7 +221,9 @@ public final class ReplicatedState implements StateMachine {
     return outcomes;
   }
 
-  /// Applies all entries, and reports each change as it is made. The MVCC history is no substitute, because an entry of a standby or an import can compact its own changes.
+  /// Applies all entries, and reports each key change as it is made. The changes cannot be read
+  /// from the MVCC history afterwards, because an entry of a standby or an import can compact its
+  /// own changes.
   ///
   /// @param observer must not throw
   public void applyObserved(List<Entry> entries, Consumer<KeyChange> observer) {

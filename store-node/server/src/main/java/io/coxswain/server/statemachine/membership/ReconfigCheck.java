@@ -163,7 +163,8 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  /// An unhealthy voter serves nobody, and its replacement starts with its removal.
+  /// Whether the voter is healthy and all other voters are tie-breakers. An unhealthy voter is
+  /// exempt, because it serves no clients and must be removed before it can be replaced.
   private boolean isLastToServeClients(Member voter, List<Member> others) {
     return !voter.isTieBreaker()
         && isHealthy(voter.id())

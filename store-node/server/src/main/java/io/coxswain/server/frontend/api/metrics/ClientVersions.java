@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/// Counts calls by the API version that the client reports. Any caller chooses that string, so it counts as "other" unless it looks like a
-/// version and is among the first 50.
+/// Counts calls by the API version that the client reports. Clients can send any string, so the
+/// label is "other" unless the string looks like a version and is among the first 50 distinct ones.
 public final class ClientVersions {
   private static final int DISTINCT_VERSIONS_MAX = 50;
   private static final String OTHER = "other";

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// A holder with more than an eighth of a pool cannot use the pool's last quarter, so other holders
 /// rarely wait for it.
 public final class AnswerBudget {
-  /// Responses up to this size are built in one piece.
+  /// Responses up to this size are built without chunking.
   static final int SMALL_BYTES_MAX = 256 << 10;
 
   /// Responses up to this size are not counted, because they use no more memory than their stream.
@@ -178,7 +178,8 @@ public final class AnswerBudget {
       grantWaiting();
     }
 
-    /// Selects slow responses to abort, before a holder without any memory times out.
+    /// Selects slow responses of the largest holder to abort, so that a waiting holder that has no
+    /// memory is served before it times out.
     private List<Grant> revokeSlowOfLargestHolder() {
       Grant starved = pool.starvedWithoutMemory();
       List<Grant> slow = new ArrayList<>();

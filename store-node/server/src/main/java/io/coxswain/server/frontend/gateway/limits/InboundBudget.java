@@ -73,7 +73,8 @@ public final class InboundBudget {
   private final FairPool openRequests;
   private final WaitingPool<Arrival> large;
 
-  /// Small requests, and the first bytes of large ones that wait.
+  /// The memory held by small requests, and by the first bytes of large requests that await
+  /// admission.
   private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
 
   /// The incomplete small requests, longest idle first.
@@ -105,7 +106,8 @@ public final class InboundBudget {
     return openRequests;
   }
 
-  /// The bytes that a request takes from [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
+  /// Returns the bytes that a request is charged in [#openRequests()]. The charge is capped, so
+  /// that one request always fits into an idle pool, however high `--max-request-bytes` is.
   public long retainedCost(long bytes) {
     return Math.min(bytes, openRequests.capacity() / 2);
   }
@@ -139,7 +141,8 @@ public final class InboundBudget {
     admitNext();
   }
 
-  /// When small requests fill the share, rejects those that have stalled, and then the newest of the largest holder.
+  /// Rejects unadmitted requests while the share is exceeded: first stalled ones, then the newest
+  /// requests of the holder that uses the most memory.
   private void makeRoomFor(Arrival last) {
     while (isOverdrawn() && (last.state == State.FREE || last.state == State.WAITING)) {
       if (!free.isEmpty() && free.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
