@@ -43,7 +43,8 @@ final class StandbyCredentials {
     if (spec.auth() == null) {
       return manifests(cluster).secret(cluster.names().clientSecret(), secret);
     }
-    // A password is valid only while its own site is the primary.
+    // Require a user with a certificate, because a password is valid only while its own site is the
+    // primary.
     if (spec.wantedUsers().stream()
         .noneMatch(one -> one.name().equals(user) && one.mayDoEverything() && !one.hasPassword())) {
       throw new UserError(

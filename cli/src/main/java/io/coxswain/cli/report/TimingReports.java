@@ -29,8 +29,9 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/// Merges the members' histories into a [TimingReport]. Every member sees each change of the timeouts, and both ends measure a round trip, so
-/// the others fill in for a member that has restarted or does not respond. Pure.
+/// Merges the members' histories into a [TimingReport]. Every member sees each change of the
+/// timeouts, and both ends measure a round trip, so the others fill in for a member that has
+/// restarted or does not respond. Pure.
 public final class TimingReports {
   /// Members whose histories begin within this time of each other count as started together.
   private static final Duration STARTED_TOGETHER = Duration.ofSeconds(30);

@@ -32,7 +32,8 @@ public final class SiteBudget {
     return view.sites().minAvailable().equals(Optional.of(minAvailable(view)));
   }
 
-  /// Whether the site must have no budget. Gatekeeper rejects a StatefulSet with no replicas under any `minAvailable`, which would keep the site from joining or leaving.
+  /// Whether the site must have no PDB. Gatekeeper rejects a StatefulSet with no replicas under any
+  /// `minAvailable`, which would keep the site from joining or leaving.
   public static boolean isOmitted(ClusterView view) {
     return opensBetweenTurns(view)
         && Sites.localMembers(view).isEmpty()
@@ -50,16 +51,18 @@ public final class SiteBudget {
         view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 
-  /// One voter may be down here, if the healthy voters of all sites form a quorum without it.
+  /// Allows one voter of this site to be down, if the healthy voters of all sites form a quorum
+  /// without it.
   private static int whileOpen(ClusterView view, Health health) {
     Map<String, MemberReport.Listed> local = view.membersByPod();
-    // A learner counts from just before its promotion.
+    // A caught-up learner counts as a voter, because it is about to be promoted.
     Set<MemberId> voters = new HashSet<>(health.voters());
     MemoryUpdate.caughtUpLearner(view).ifPresent(voters::add);
     if (voters.size() == 1) {
       return 0;
     }
-    // Otherwise a drain could take a voter that the quorum needs after the removal.
+    // A healthy voter that is being removed does not count. Otherwise a drain could evict a voter
+    // that the quorum needs after the removal.
     Optional<String> leaving =
         Optional.ofNullable(view.status().operation())
             .map(OperationStatus::leaving)

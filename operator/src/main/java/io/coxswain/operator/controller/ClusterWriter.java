@@ -48,7 +48,7 @@ public interface ClusterWriter {
   /// See [PodAdmission#rejection].
   Optional<String> rejectionOfNextPod(ClusterNames names, String pod);
 
-  /// Fails with HTTP 429 while the PDB allows no disruption.
+  /// Evicts a pod. Fails with HTTP 429 while the PDB allows no disruption.
   void evict(ClusterNames names, PodView pod);
 
   void delete(BackupView backup);

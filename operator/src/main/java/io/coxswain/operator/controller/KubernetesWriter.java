@@ -239,8 +239,8 @@ final class KubernetesWriter implements ClusterWriter {
       patchSet(
           new ClusterNames(metadata.getNamespace(), metadata.getName()),
           metadata.getUid(),
-          // The StatefulSet controller writes the status at once, which changes the
-          // resourceVersion.
+          // The precondition is the generation, because the StatefulSet controller writes the
+          // status at once, which changes the resourceVersion.
           "{\"op\":\"test\",\"path\":\"/metadata/generation\",\"value\":%d}"
               .formatted(metadata.getGeneration()),
           "/spec/template/metadata/annotations/"

@@ -188,7 +188,7 @@ final class ReconcilePass {
     boolean unchanged = !recorded && desired.isEmpty();
     observer.setCacheTtl(
         names, unchanged ? Freshness.cacheTtl(view, decision, status) : Duration.ZERO);
-    // A StoreBackup that was just made has no status yet.
+    // Requeue early, because a newly created StoreBackup has no status yet.
     boolean soon = recorded && decision instanceof Decision.Rest;
     return Optional.of(
         new Result(

@@ -223,7 +223,8 @@ final class StepRunner {
     return new Outcome.Done();
   }
 
-  /// Losing a race to another site is no failure. The next reconcile reads the record again.
+  /// Writes the record that the sites share. A conflict with another site's write counts as
+  /// success, because the next reconcile reads the record again.
   private Outcome updateSites(ClusterView view, SiteRecord changed) {
     return callLeader(
         view,
@@ -237,7 +238,8 @@ final class StepRunner {
         _ -> new Outcome.Done());
   }
 
-  /// For requests that only the client port serves: the leader, or a ready pod if the leader is in another site.
+  /// Chooses the pod for a request that only the client port serves: the leader, or a ready pod if
+  /// the leader is in another site.
   private static Optional<String> localMember(ClusterView view) {
     return view.sites().remoteLeader().isPresent()
         ? view.membersByPod().keySet().stream().filter(view::isReady).findFirst()

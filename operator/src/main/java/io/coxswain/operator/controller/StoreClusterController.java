@@ -121,7 +121,8 @@ public final class StoreClusterController implements AutoCloseable {
     calls.execute(this::watchNodes);
   }
 
-  /// The Role of an earlier release does not allow it, and JOSDK exits if an informer is forbidden.
+  /// Whether RBAC allows watching PVCs. The Role of an earlier release does not, and JOSDK exits if
+  /// an informer is forbidden.
   private boolean mayWatchVolumes(Set<String> namespaces) {
     try {
       return (namespaces.isEmpty() ? Set.of("") : namespaces)

@@ -131,7 +131,7 @@ final class StoreTaskWatch implements AutoCloseable {
         .filter(view -> view.scheduledId().isEmpty() && view.isPending());
   }
 
-  /// An exception would silently cancel the periodic check.
+  /// Runs a check and logs any exception, which would otherwise silently cancel the periodic task.
   private static void runSafely(Runnable check) {
     try {
       check.run();

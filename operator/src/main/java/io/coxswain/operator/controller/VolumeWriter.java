@@ -25,7 +25,8 @@ final class VolumeWriter implements ClusterWriter.Volumes {
     this.client = client;
   }
 
-  /// Requests a larger size, and clears the fingerprint of the spec that created the PVC. A bound PVC always has an annotation map to patch.
+  /// Requests a larger size, and clears the fingerprint of the spec that created the PVC. A bound
+  /// PVC always has an annotation map to patch.
   @Override
   public void grow(ClusterView view, VolumeView volume, String size) {
     ClusterNames names = view.names();

@@ -52,7 +52,8 @@ public sealed interface Step {
   /// Delete a restore pod that has finished or whose restore was cancelled.
   record DeleteRestorePod(PodView pod) implements Step {}
 
-  /// Tell the importer or the replicator to switch over, which it tries once for each request.
+  /// Ask the importer or the replicator to switch over, or the replicator to fence the cluster.
+  /// Each request is attempted once.
   record OrderSwitch(String address, String request) implements Step {}
 
   /// Create the StatefulSet.
@@ -83,13 +84,13 @@ public sealed interface Step {
   /// force-deleted without waiting for its kubelet.
   record DeletePod(PodView pod) implements Step {}
 
-  /// Add a pod's member to the list, as a learner.
+  /// Add a pod's member to the cluster as a learner.
   record AddLearner(String pod, long expectedMembershipIndex) implements Step {}
 
   /// Promote a learner to a voter.
   record Promote(String pod, MemberId member, long expectedMembershipIndex) implements Step {}
 
-  /// Remove a member from the list.
+  /// Remove a member from the cluster.
   record RemoveMember(String pod, MemberId member, long expectedMembershipIndex) implements Step {}
 
   /// Update a member's peer URL.

@@ -24,7 +24,7 @@ public final class EventWriter {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
   private static final String REPORTER = "coxswain-operator";
 
-  /// The API server's own limit.
+  /// Longer messages are truncated to stay within the API server's limit.
   private static final int MESSAGE_CHARACTERS_MAX = 1000;
 
   private final Consumer<Event> sink;

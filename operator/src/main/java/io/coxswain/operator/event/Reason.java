@@ -197,7 +197,7 @@ public enum Reason {
         .orElse(OTHER_FINDING);
   }
 
-  /// The condition types that use it, or Event.
+  /// The condition types that use this reason, or Event.
   public String where() {
     return where.label();
   }

@@ -111,7 +111,8 @@ final class SitePoll {
     return found;
   }
 
-  /// A quorum recovery has abandoned the other sites, so they are not asked during one.
+  /// Polls the peer URLs with one certificate. Nothing is polled during a quorum recovery, which
+  /// abandons the other sites.
   private Round pollWith(Optional<SecretView> certificate, List<Responder> local) {
     Round round = new Round(new HashMap<>(), new ArrayList<>());
     if (certificate.isEmpty() || view.status().openRecovery().isPresent()) {
@@ -142,7 +143,8 @@ final class SitePoll {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// The URL that a local member is about to get, and that of a learner.
+  /// The peer URLs of a local member that must be checked: the one it is about to get and, for a
+  /// learner, its current one.
   private Stream<String> unverifiedUrls(String pod, MemberReport.Listed member) {
     return Stream.concat(
         Stream.of(SiteUrls.desiredUrl(view, pod)).filter(url -> !member.peerUrls().contains(url)),
@@ -193,7 +195,7 @@ final class SitePoll {
         .orElse(answer);
   }
 
-  /// The current record, if a quorum still follows this leader.
+  /// Returns the current site record, or empty unless a quorum still follows this leader.
   private Optional<SiteRecord> confirm(Responder leader) {
     MemberReport report = leader.report();
     if (report.featureLevel().supported() < SiteRecord.FEATURE_LEVEL) {

@@ -81,8 +81,8 @@ public record DesiredObjects(
     return new DesiredObjects(changed(view, wanted), surplus, marks(view));
   }
 
-  /// A paused cluster can still be deleted, and its PVCs and Secrets must then be kept or deleted
-  /// together.
+  /// Updates only the retention of PVCs and Secrets. A paused cluster can still be deleted, and
+  /// they must then be kept or deleted together.
   private static DesiredObjects retentionOnly(ClusterView view) {
     return new DesiredObjects(
         List.copyOf(Secrets.withNewRetention(view)),
@@ -190,8 +190,9 @@ public record DesiredObjects(
         .toList();
   }
 
-  /// A member may have written to its PVC just before a restore stopped it. Without a mark, that PVC
-  /// would look unused, and the next member would fail to join from it.
+  /// Annotates the other members' unannotated PVCs with the old cluster ID. A member may have
+  /// written to its PVC just before a restore stopped it. That PVC would otherwise look unused, and
+  /// the next member would fail to join from it.
   private static List<VolumeMark> marksAfterRestore(ClusterView view, MemberId oldCluster) {
     return view.volumes().values().stream()
         .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())

@@ -16,10 +16,11 @@ import java.util.Optional;
 /// Keeps a rebuilt site from starting as a second primary. The condition `ReplicationHealthy` holds
 /// the gate's state between reconciles.
 public final class BootstrapGate {
-  /// Allows for a Secret, a DNS name or a route that appears together with the StoreCluster.
+  /// How long to wait for the other cluster to respond. It allows for a Secret, a DNS name or a
+  /// route that is created together with the StoreCluster.
   private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
 
-  /// Also allows for pulling the replicator's image.
+  /// How long to wait while the replicator is starting, which includes pulling its image.
   private static final Duration REPLICATOR_START_MAX = Duration.ofMinutes(3);
 
   private static final Duration RECHECK = Duration.ofSeconds(2);
@@ -43,7 +44,8 @@ public final class BootstrapGate {
     if (verdict == BootstrapVerdict.REMOTE_EMPTY) {
       return Optional.empty();
     }
-    // A later outage does not withdraw the response.
+    // Once the other cluster has reported data, the bootstrap stays blocked even if that cluster
+    // becomes unreachable.
     if (verdict == BootstrapVerdict.REMOTE_HAS_DATA
         || since(view, Reason.REMOTE_HAS_DATA).isPresent()) {
       return Optional.of(

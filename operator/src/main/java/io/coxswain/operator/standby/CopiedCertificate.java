@@ -6,9 +6,11 @@ import io.coxswain.operator.view.SecretView;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The certificate for the other cluster. It is a copy, which no operator renews.
+/// Checks the expiry of the client certificate with which this cluster calls the other one. It is a
+/// copy, which no operator renews.
 public final class CopiedCertificate {
-  /// The other site's operator renews the original 40 days before it expires.
+  /// How long before expiry the warning starts. The other site's operator renews the original 40
+  /// days before it expires.
   private static final Duration NOTICE = Duration.ofDays(30);
 
   private CopiedCertificate() {}

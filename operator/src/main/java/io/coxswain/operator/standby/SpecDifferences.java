@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Compares a standby's spec with the replicated users and limits, which follow it after a
-/// promotion.
+/// Compares a standby's spec with the replicated users and limits, because a promotion applies that
+/// spec to them.
 public final class SpecDifferences {
   private SpecDifferences() {}
 

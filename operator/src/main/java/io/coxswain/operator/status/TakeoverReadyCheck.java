@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /// `TakeoverReady`: could the standby take over now? Only the standby's site can check its spec.
 final class TakeoverReadyCheck implements ConditionCheck {
-  /// Long enough for a restart of a member or of the replicator.
+  /// How long the condition may stay Unknown before it becomes False. This covers a restart of a
+  /// member or of the replicator.
   private static final Duration UNKNOWN_MAX = Duration.ofMinutes(2);
 
   @Override

@@ -158,7 +158,8 @@ final class Timings {
         now);
   }
 
-  /// The leader may keep the same timeouts for another reason. A reason that differs only in its numbers is not worth a write.
+  /// Whether the leader's reason replaces the one in the status. The leader may keep the same
+  /// timeouts for a new reason, but one that differs only in its numbers is not worth a write.
   private static boolean supersedes(Tuning.Proposal change, TimingStatus before) {
     return !Binding.FIXED.label().equals(before.binding())
         && !withoutNumbers(change.reason()).equals(withoutNumbers(before.reason()));

@@ -82,7 +82,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
                     .withDeadlineAfter(deadlines.query())
                     .describe(DescribeRequest.getDefaultInstance())));
     if (answer instanceof Answer.Unreachable) {
-      // A peer URL outlives its pod, and the channel would back off for up to two minutes.
+      // Drop the channel, which would back off for up to two minutes although a new pod may already
+      // serve this peer URL.
       channels.drop(member);
     }
     return answer;

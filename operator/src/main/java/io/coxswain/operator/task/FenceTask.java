@@ -48,7 +48,8 @@ record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskAct {
                 : ReplicatorRequest.awaitReplicator(view));
   }
 
-  /// Empty with a replicator of release 0.3, which would take the request for a switchover.
+  /// The replicator's takeover report. Release 0.3 sends none, and must not get a fence request,
+  /// which it would mistake for a switchover.
   private static Optional<TakeoverReport> takeover(ClusterView view) {
     return ReplicatorRequest.report(view)
         .filter(ReplicatorReport::hasTakeover)

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param operation its name in messages
 record ReplicatorRequest(String name, String operation) {
 
-  /// Empty until the replicator has reached the members.
+  /// The replicator's report; empty until the replicator has reached the members.
   static Optional<ReplicatorReport> report(ClusterView view) {
     return Standbys.report(view).filter(ReplicatorReport::hasLocal);
   }
@@ -30,7 +30,8 @@ record ReplicatorRequest(String name, String operation) {
             .orElseGet(() -> Standbys.unavailableMessage(view)));
   }
 
-  /// Empty if the replicator does not know the request.
+  /// The task's verdict for the state of this request; empty if the replicator does not know the
+  /// request.
   Optional<TaskVerdict> progress(ClusterView view) {
     return report(view)
         .map(ReplicatorReport::getLastRequest)

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class InheritedUsers {
   private InheritedUsers() {}
 
-  /// Their names, sorted.
+  /// The names of the inherited users, sorted.
   public static List<String> of(ClusterView view, AuthState store) {
     if (view.spec().standby() == null && view.status().standby() == null) {
       return List.of();
@@ -29,7 +29,8 @@ public final class InheritedUsers {
     return UserComparison.managedUsers(store).filter(user -> !declared.contains(user)).toList();
   }
 
-  /// The value of `status.standby.declaredUsers` in a primary. A removed user stays until it is deleted.
+  /// The value of `status.standby.declaredUsers` in a primary. A user that is removed from the spec
+  /// stays listed until it is deleted from the store.
   public static List<String> declared(ClusterView view) {
     Optional<List<String>> stored =
         view.confirmedLeader()

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 
 /// Checks the peer URL of a site's learner before its promotion.
 ///
-/// Catching up does not prove the URL, because members fall back to the address from which a peer has connected. So the operator calls the URL itself, and the voters' links show that the other sites can connect.
+/// Catching up does not prove the URL, because members fall back to the address from which a peer
+/// has connected. So the operator calls the URL itself, and the voters' links show that the other
+/// sites can connect.
 public final class UnreachableLearner {
   private UnreachableLearner() {}
 

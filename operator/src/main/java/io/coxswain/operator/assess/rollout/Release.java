@@ -13,8 +13,8 @@ public record Release(int major, int minor) implements Comparable<Release> {
   private static final Pattern VERSION =
       Pattern.compile("v?([0-9]{1,3})\\.([0-9]{1,6})(?:[.-].*)?");
 
-  /// The oldest release that reads the data of each feature level. A release that adds a level adds an entry. Level 1 starts at 0.2, because
-  /// 0.2 changed the data format without a level.
+  /// The oldest release that reads the data of each feature level. A release that adds a level adds
+  /// an entry. Level 1 starts at 0.2, because 0.2 changed the data format without a level.
   private static final Map<Integer, Release> OLDEST_BY_LEVEL =
       Map.of(1, new Release(0, 2), 2, new Release(0, 3), 3, new Release(0, 4));
 

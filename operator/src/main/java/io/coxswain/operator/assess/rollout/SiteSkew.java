@@ -5,7 +5,8 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Keeps the members of all sites within one rolling update of each other. Only members that respond are compared; updates and joins wait for unhealthy voters anyway.
+/// Keeps the members of all sites within one rolling update of each other. Only members that
+/// respond are compared; updates and joins wait for unhealthy voters anyway.
 public final class SiteSkew {
   private SiteSkew() {}
 

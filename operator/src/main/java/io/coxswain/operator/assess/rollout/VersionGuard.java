@@ -47,7 +47,8 @@ public final class VersionGuard {
         .or(this::upgradeRefusal);
   }
 
-  /// During a rollback, some members are older than `status.version.current`.
+  /// Checks an upgrade against the oldest running version, because during a rollback some members
+  /// are older than `status.version.current`.
   private Optional<String> upgradeRefusal() {
     return Stream.concat(
             Stream.ofNullable(wanted.current()),

@@ -76,7 +76,9 @@ public final class TendLearner implements Rule {
         : "%s has not started yet: %s".formatted(pod, Joins.failureReason(view, pod));
   }
 
-  /// The deadline counts from when the learner caught up, so that a brief failure does not discard a long transfer.
+  /// Waits for a caught-up learner to become reachable, and removes it after the join deadline. The
+  /// deadline counts from when it caught up, so that a brief failure does not discard a long
+  /// transfer.
   private static Decision awaitRoute(
       Situation situation, String pod, MemberReport.Listed member, String why) {
     long deadline = situation.settings().joinDeadline().toMillis();
