@@ -10,7 +10,8 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Converts between clients' bytes and text that is safe in a terminal. The only escape is `\xNN`, so a printed key can be passed back as an argument.
+/// Converts between clients' bytes and text that is safe in a terminal. The only escape is `\xNN`,
+/// so a printed key can be passed back as an argument.
 public final class KeyText {
   private static final Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
   private static final HexFormat ESCAPED = HexFormat.of().withPrefix("\\x");

@@ -58,7 +58,8 @@ final class WritePipeline {
   ///
   /// @param validation throws if the request is invalid
   /// @param storedBytes what the write counts against the quota
-  /// @param responseBytes estimates the size of the response, given the nanoseconds that authorization takes; called only for a valid and authorized request
+  /// @param responseBytes estimates the size of the response, given the nanoseconds that
+  ///     authorization takes; called only for a valid and authorized request
   CompletableFuture<Applied> submit(
       RequestKind kind,
       MessageLite request,
