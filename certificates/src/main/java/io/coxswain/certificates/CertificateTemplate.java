@@ -61,7 +61,7 @@ public record CertificateTemplate(
   }
 
   /// Whether a host is an IP address, and not a name.
-  public static boolean isAddress(String host) {
+  public static boolean isIpAddress(String host) {
     return host.contains(":") || host.matches("[\\d.]+");
   }
 
@@ -69,7 +69,7 @@ public record CertificateTemplate(
   public boolean matches(X509Certificate certificate) {
     Set<String> wanted =
         hosts.stream()
-            .map(host -> isAddress(host) ? InetAddress.ofLiteral(host).getHostAddress() : host)
+            .map(host -> isIpAddress(host) ? InetAddress.ofLiteral(host).getHostAddress() : host)
             .collect(Collectors.toSet());
     return certificate.getSubjectX500Principal().equals(new X500Principal(subject))
         && hostsOf(certificate).equals(wanted);

@@ -16,24 +16,24 @@ public final class HostNames {
   private HostNames() {}
 
   /// The DNS names and IP addresses, for messages.
-  public static List<String> all(X509Certificate certificate) {
+  public static List<String> listAll(X509Certificate certificate) {
     return alternativeNames(certificate, Set.of(DNS_NAME, IP_ADDRESS));
   }
 
   /// Whether the certificate lists `name`, or a wildcard for its first label. If `name` is a
   /// wildcard, only the same wildcard matches.
-  public static boolean covers(X509Certificate certificate, String name) {
+  public static boolean coversDnsName(X509Certificate certificate, String name) {
     String wildcard = name.contains(".") ? "*" + name.substring(name.indexOf('.')) : name;
     return alternativeNames(certificate, Set.of(DNS_NAME)).stream()
         .anyMatch(own -> own.equalsIgnoreCase(name) || own.equalsIgnoreCase(wildcard));
   }
 
   /// Whether the certificate is valid for a host. An IP address must be among the certificate's IP
-  /// addresses, and a DNS name must match as in [#covers].
+  /// addresses, and a DNS name must match as in [#coversDnsName].
   public static boolean coversHost(X509Certificate certificate, String host) {
     Optional<InetAddress> address = parseIpAddress(host);
     return address.isEmpty()
-        ? covers(certificate, host)
+        ? coversDnsName(certificate, host)
         : alternativeNames(certificate, Set.of(IP_ADDRESS)).stream()
             .anyMatch(own -> parseIpAddress(own).equals(address));
   }

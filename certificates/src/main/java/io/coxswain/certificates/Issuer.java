@@ -36,7 +36,7 @@ public final class Issuer {
     return issueUnchecked(() -> {
       X500Name name = new X500Name(template.subject());
       var builder = builder(name, template.from(), template.until(), name, keys);
-      addNames(builder, template);
+      addUsagesAndAlternativeNames(builder, template);
       return sign(builder, keys, keys.getPrivate());
     });
   }
@@ -81,12 +81,12 @@ public final class Issuer {
               false,
               new JcaX509ExtensionUtils()
                   .createAuthorityKeyIdentifier(ca.certificate().getPublicKey()));
-      addNames(builder, template);
+      addUsagesAndAlternativeNames(builder, template);
       return sign(builder, keys, ca.key());
     });
   }
 
-  private static void addNames(X509v3CertificateBuilder builder, CertificateTemplate template)
+  private static void addUsagesAndAlternativeNames(X509v3CertificateBuilder builder, CertificateTemplate template)
       throws IOException {
     if (!template.usages().isEmpty()) {
       builder.addExtension(
@@ -106,7 +106,7 @@ public final class Issuer {
               template.hosts().stream()
                   .map(host ->
                       new GeneralName(
-                          CertificateTemplate.isAddress(host)
+                          CertificateTemplate.isIpAddress(host)
                               ? GeneralName.iPAddress
                               : GeneralName.dNSName,
                           host))

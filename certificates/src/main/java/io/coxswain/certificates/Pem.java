@@ -59,7 +59,7 @@ public record Pem(String source, String text) {
   ///
   /// @throws IOException if there is no certificate, or one is malformed
   public List<X509Certificate> certificates() throws IOException {
-    String blocks = blocks(type -> type.matches("(X509 |TRUSTED )?CERTIFICATE"));
+    String blocks = extractBlocks(type -> type.matches("(X509 |TRUSTED )?CERTIFICATE"));
     List<X509Certificate> found;
     try {
       found =
@@ -82,7 +82,7 @@ public record Pem(String source, String text) {
     return found;
   }
 
-  private String blocks(Predicate<String> type) {
+  private String extractBlocks(Predicate<String> type) {
     return BLOCK
         .matcher(text)
         .results()
@@ -116,7 +116,7 @@ public record Pem(String source, String text) {
   }
 
   private PrivateKeyInfo keyInfo() throws IOException {
-    String blocks = blocks(type -> type.endsWith("PRIVATE KEY"));
+    String blocks = extractBlocks(type -> type.endsWith("PRIVATE KEY"));
     if (blocks.startsWith("-----BEGIN ENCRYPTED") || blocks.contains("Proc-Type: 4,ENCRYPTED")) {
       throw new IOException(
           source + " holds an encrypted private key; remove the passphrase with openssl pkey");
@@ -138,7 +138,7 @@ public record Pem(String source, String text) {
         .getPublicKey(
             parseFirst(
                 "public key",
-                blocks(type -> type.endsWith("PUBLIC KEY") || type.endsWith("CERTIFICATE")),
+                extractBlocks(type -> type.endsWith("PUBLIC KEY") || type.endsWith("CERTIFICATE")),
                 found ->
                     switch (found) {
                       case SubjectPublicKeyInfo info -> Optional.of(info);

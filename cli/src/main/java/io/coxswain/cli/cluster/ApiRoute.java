@@ -33,7 +33,7 @@ final class ApiRoute {
       int port = server.getPort() < 0 ? HTTPS_PORT : server.getPort();
       HostAndPort address = HostAndPort.fromParts(server.getHost(), port);
       Optional<URI> proxy =
-          ownProxy || !isExempt(address, config) ? proxyOf(config) : Optional.empty();
+          ownProxy || !bypassesProxy(address, config) ? proxyOf(config) : Optional.empty();
       useProxy(
           config, renamed || proxy.isPresent() ? ApiTunnel.open(address, proxy).toString() : null);
       if (renamed) {
@@ -59,9 +59,9 @@ final class ApiRoute {
     config.setNoProxy(new String[0]);
   }
 
-  private static boolean isExempt(HostAndPort server, Config config) {
+  private static boolean bypassesProxy(HostAndPort server, Config config) {
     String[] entries = Objects.requireNonNullElse(config.getNoProxy(), new String[0]);
-    return NoProxy.exempts(String.join(",", entries), server);
+    return NoProxy.bypassesProxy(String.join(",", entries), server);
   }
 
   private static Optional<URI> proxyOf(Config config) throws URISyntaxException {

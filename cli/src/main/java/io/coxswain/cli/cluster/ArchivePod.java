@@ -46,16 +46,16 @@ public final class ArchivePod {
   private final Container container;
 
   public ArchivePod(KubernetesCluster cluster) {
-    if (cluster.resource().getSpec().backup() == null) {
+    if (cluster.fetchStoreCluster().getSpec().backup() == null) {
       throw new UserError(
           "%s has no spec.backup, and this command reads the backups. See docs/backup.md to set"
               + " them up.",
-          cluster.title());
+          cluster.displayName());
     }
     String name = AuxiliaryPod.BACKUP.objectName(cluster.names());
     this.cluster = cluster;
     this.agent =
-        Optional.ofNullable(cluster.objects(Deployment.class).withName(name).get())
+        Optional.ofNullable(cluster.resourceClient(Deployment.class).withName(name).get())
             .orElseThrow(() ->
                 new UserError(
                     "the backup agent's Deployment %s does not exist. Check the condition"
@@ -84,7 +84,7 @@ public final class ArchivePod {
   public int run(List<String> command, String key, PrintWriter out, PrintWriter err)
       throws InterruptedException {
     List<String> arguments =
-        Stream.of(List.of("backup"), command, agentFlags(STORAGE_FLAGS), List.of(keyArgument(key)))
+        Stream.of(List.of("backup"), command, agentFlags(STORAGE_FLAGS), List.of(escapeKeyArgument(key)))
             .flatMap(List::stream)
             .toList();
     var pods = cluster.client().pods().inNamespace(cluster.names().namespace());
@@ -103,7 +103,7 @@ public final class ArchivePod {
   }
 
   /// Escapes the bytes that depend on the container's locale, or would make the key look like a flag.
-  private static String keyArgument(String key) {
+  private static String escapeKeyArgument(String key) {
     if (key.indexOf(0xfffd) >= 0) {
       throw new UserError("the key has bytes that this locale cannot decode. Write them as \\xNN.");
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 /// The cluster that a command works on, inside or outside Kubernetes.
 public sealed interface Cluster extends AutoCloseable permits KubernetesCluster, EndpointCluster {
   /// The cluster's name in output and error messages.
-  String title();
+  String displayName();
 
   /// The members' current addresses, ordered by member name.
   List<Members.Address> addresses();

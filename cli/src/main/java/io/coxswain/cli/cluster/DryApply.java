@@ -41,7 +41,7 @@ public final class DryApply {
     KubernetesSerialization serialization = cluster.client().getKubernetesSerialization();
     if (present.isEmpty()) {
       return cluster
-          .objects(UntypedStoreCluster.class)
+          .resourceClient(UntypedStoreCluster.class)
           .resource(serialization.convertValue(file, UntypedStoreCluster.class))
           .dryRun()
           .fieldValidation(FieldValidateable.Validation.STRICT)
@@ -55,20 +55,20 @@ public final class DryApply {
             .withFieldValidation("Strict")
             .build();
     return cluster
-        .objects(UntypedStoreCluster.class)
+        .resourceClient(UntypedStoreCluster.class)
         .withName(cluster.names().name())
-        .patch(dry, patch(serialization.unmarshal(applied, JsonNode.class), file).toString());
+        .patch(dry, buildMergePatch(serialization.unmarshal(applied, JsonNode.class), file).toString());
   }
 
   /// Builds the patch of kubectl's three-way merge. It removes fields that are in the last applied
   /// configuration but not in the file, and keeps fields that were set in other ways.
-  static ObjectNode patch(JsonNode applied, ObjectNode file) {
+  static ObjectNode buildMergePatch(JsonNode applied, ObjectNode file) {
     ObjectNode patch = file.deepCopy();
     applied.forEachEntry((name, before) -> {
       if (file.get(name) instanceof ObjectNode inner) {
-        patch.set(name, patch(before, inner));
+        patch.set(name, buildMergePatch(before, inner));
       } else if (name.equals("annotations") || name.equals("labels")) {
-        patch.set(name, patch(before, file.objectNode()));
+        patch.set(name, buildMergePatch(before, file.objectNode()));
       } else if (!file.has(name) && !name.equals("namespace")) {
         patch.putNull(name);
       }

@@ -56,7 +56,7 @@ public final class EndpointCluster implements Cluster {
   }
 
   @Override
-  public String title() {
+  public String displayName() {
     return "the cluster at " + given.getFirst().member();
   }
 

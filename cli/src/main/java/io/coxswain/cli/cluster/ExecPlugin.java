@@ -57,10 +57,10 @@ final class ExecPlugin {
       try {
         cached = parse(run());
       } catch (IOException failed) {
-        throw failure("cannot be read: " + failed.getMessage());
+        throw pluginError("cannot be read: " + failed.getMessage());
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
-        throw failure("was interrupted");
+        throw pluginError("was interrupted");
       }
     }
     return cached;
@@ -79,13 +79,13 @@ final class ExecPlugin {
           .forEach(one ->
               builder.environment().put(one.getName(), requireNonNullElse(one.getValue(), "")));
     }
-    builder.environment().put("KUBERNETES_EXEC_INFO", request(interactive));
+    builder.environment().put("KUBERNETES_EXEC_INFO", buildExecInfoJson(interactive));
     Process process = start(builder);
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     int exitCode = process.waitFor();
     if (exitCode != 0) {
-      throw failure("failed with exit code " + exitCode);
+      throw pluginError("failed with exit code " + exitCode);
     }
     return output;
   }
@@ -112,12 +112,12 @@ final class ExecPlugin {
         !mode.equals("Never")
             && new ProcessBuilder("/bin/sh", "-c", "test -t 0").inheritIO().start().waitFor() == 0;
     if (mode.equals("Always") && !interactive) {
-      throw failure("has interactiveMode: Always, but standard input is not a terminal");
+      throw pluginError("has interactiveMode: Always, but standard input is not a terminal");
     }
     return interactive;
   }
 
-  private String request(boolean interactive) {
+  private String buildExecInfoJson(boolean interactive) {
     ObjectNode request =
         JSON.createObjectNode()
             .put("apiVersion", exec.getApiVersion())
@@ -134,7 +134,7 @@ final class ExecPlugin {
     try {
       JsonNode response = JSON.readTree(output);
       if (!response.path("apiVersion").asText().equals(exec.getApiVersion())) {
-        throw failure("printed no ExecCredential of apiVersion " + exec.getApiVersion());
+        throw pluginError("printed no ExecCredential of apiVersion " + exec.getApiVersion());
       }
       JsonNode status = response.path("status");
       String expires = status.path("expirationTimestamp").asText("");
@@ -146,15 +146,15 @@ final class ExecPlugin {
               expires.isEmpty() ? Instant.MAX : Instant.parse(expires));
       if (credential.certificate().isEmpty() != credential.key().isEmpty()
           || (credential.token().isEmpty() && credential.key().isEmpty())) {
-        throw failure("returned neither a token nor a certificate with its key");
+        throw pluginError("returned neither a token nor a certificate with its key");
       }
       return credential;
     } catch (JsonProcessingException | DateTimeParseException _) {
-      throw failure("printed no valid ExecCredential");
+      throw pluginError("printed no valid ExecCredential");
     }
   }
 
-  private UserError failure(String what) {
+  private UserError pluginError(String what) {
     return new UserError(
         "the kubeconfig's exec plugin %s %s. Check that kubectl get pods works.", command, what);
   }

@@ -45,10 +45,10 @@ public final class Explanations {
 
   private static String ofMember(StatusRuntimeException call) {
     String causeMessage = Failures.describe(Throwables.getRootCause(call));
-    if (Failures.is(call, WireError.USER_EMPTY)) {
+    if (Failures.hasWireError(call, WireError.USER_EMPTY)) {
       return "authentication is required: add --user NAME:PASSWORD, or --cert and --key";
     }
-    if (Failures.is(call, WireError.PERMISSION_DENIED)) {
+    if (Failures.hasWireError(call, WireError.PERMISSION_DENIED)) {
       return "permission denied: this command requires a user with the root role";
     }
     if (Failures.isUnimplemented(call)) {

@@ -37,7 +37,7 @@ final class Kubeconfig {
 
   private record User(AuthInfo login, Optional<ExecConfig> exec, Path file) {
     /// Whether the user has static credentials, in which case kubectl does not run the plugin.
-    boolean hasOwnCredentials() {
+    boolean hasStaticCredentials() {
       return Stream.of(
               login.getToken(),
               login.getUsername(),
@@ -56,7 +56,7 @@ final class Kubeconfig {
         .map(File::new)
         .filter(file -> file.isFile() && file.length() > 0)
         .forEach(kubeconfig::read);
-    Config config = kubeconfig.withPlugin(context).orElseGet(() -> Config.autoConfigure(context));
+    Config config = kubeconfig.configWithExecPlugin(context).orElseGet(() -> Config.autoConfigure(context));
     Optional.ofNullable(config.getCurrentContext())
         .filter(current -> context == null || context.equals(current.getName()))
         .flatMap(kubeconfig::clusterOf)
@@ -79,7 +79,7 @@ final class Kubeconfig {
 
   /// Builds the configuration for a context whose user has an exec plugin. Returns empty for any
   /// other context.
-  private Optional<Config> withPlugin(@Nullable String context) {
+  private Optional<Config> configWithExecPlugin(@Nullable String context) {
     Config config = Config.empty();
     KubeConfigUtils.merge(
         config, context, files.toArray(io.fabric8.kubernetes.api.model.Config[]::new));
@@ -94,7 +94,7 @@ final class Kubeconfig {
     config.setCurrentContext(new NamedContext(current.getContext(), current.getName()));
     // If the requested context is unknown, fabric8 falls back to the current one. Do not run that
     // context's plugin, because the caller rejects the unknown name.
-    if (!user.hasOwnCredentials() && (context == null || context.equals(current.getName()))) {
+    if (!user.hasStaticCredentials() && (context == null || context.equals(current.getName()))) {
       logIn(config, new ExecPlugin(user.exec().get(), user.file(), clusterInfo(config, current)));
     }
     return Optional.of(config);

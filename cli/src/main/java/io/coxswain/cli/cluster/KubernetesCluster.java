@@ -63,23 +63,23 @@ public final class KubernetesCluster implements Cluster {
 
   /// The client for objects of a kind in the cluster's namespace.
   public <T extends HasMetadata>
-      NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> objects(Class<T> kind) {
+      NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> resourceClient(Class<T> kind) {
     return client().resources(kind).inNamespace(names.namespace());
   }
 
   /// Lists the objects of a kind that match the cluster's label selector.
   public <T extends HasMetadata> List<T> ownedObjects(Class<T> kind) {
-    return objects(kind).withLabels(names.selector()).list().getItems();
+    return resourceClient(kind).withLabels(names.selector()).list().getItems();
   }
 
   @Override
-  public String title() {
+  public String displayName() {
     return names.namespace() + "/" + names.name();
   }
 
   /// Fetches the current StoreCluster from the API server.
-  public StoreCluster resource() {
-    return Optional.ofNullable(objects(StoreCluster.class).withName(names.name()).get())
+  public StoreCluster fetchStoreCluster() {
+    return Optional.ofNullable(resourceClient(StoreCluster.class).withName(names.name()).get())
         .orElseThrow(() -> namespace.notFoundError("no StoreCluster " + names.name()));
   }
 
@@ -96,7 +96,7 @@ public final class KubernetesCluster implements Cluster {
 
   /// Lists the cluster's StoreTasks, oldest first.
   public List<StoreTask> tasks() {
-    return objects(StoreTask.class).list().getItems().stream()
+    return resourceClient(StoreTask.class).list().getItems().stream()
         .filter(task -> task.getSpec().cluster().equals(names.name()))
         .sorted(Comparator.comparing(task -> task.getMetadata().getCreationTimestamp()))
         .toList();
@@ -166,16 +166,16 @@ public final class KubernetesCluster implements Cluster {
     if (user != null && !givenCredentials.containsKey(ClientCredentials.PASSWORD)) {
       // The Secret has the generated username, which differs from the name in the spec.
       credentials.remove(ClientCredentials.USERNAME);
-      secret(names.userSecret(user))
+      readSecret(names.userSecret(user))
           .orElseThrow(() ->
               new UserError(
                   "the Secret %s does not exist, or you lack permission to read it. For a user that"
                       + " is not in spec.auth.users, use --user NAME:PASSWORD.",
                   names.userSecret(user)))
           .forEach(credentials::putIfAbsent);
-    } else if (resource().getSpec().tls() != null || !hasOnlyPlaintext()) {
+    } else if (fetchStoreCluster().getSpec().tls() != null || !hasOnlyPlaintext()) {
       secrets.stream()
-          .flatMap(name -> secret(name).stream())
+          .flatMap(name -> readSecret(name).stream())
           .findFirst()
           .ifPresent(secret -> secret.forEach(credentials::putIfAbsent));
     }
@@ -188,8 +188,8 @@ public final class KubernetesCluster implements Cluster {
         .allMatch(url -> url.getScheme().equals("http"));
   }
 
-  private Optional<Map<String, String>> secret(String name) {
-    return listOrEmpty(() -> Stream.ofNullable(objects(Secret.class).withName(name).get()).toList())
+  private Optional<Map<String, String>> readSecret(String name) {
+    return listOrEmpty(() -> Stream.ofNullable(resourceClient(Secret.class).withName(name).get()).toList())
         .stream()
         .map(secret -> SecretView.of(secret).data())
         .findFirst();

@@ -99,7 +99,7 @@ public final class Members implements AutoCloseable {
     LastCall last = new LastCall();
     try {
       Channel member = connections.computeIfAbsent(url, this::connect).channel();
-      T response = request.on(ClientInterceptors.intercept(member, last));
+      T response = request.execute(ClientInterceptors.intercept(member, last));
       return new Reply<>(address.member(), Optional.of(response), "", last.certificateExpiry());
     } catch (IOException | StatusRuntimeException failed) {
       Optional.ofNullable(connections.remove(url)).ifPresent(Connection::close);

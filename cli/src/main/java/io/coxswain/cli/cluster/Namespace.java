@@ -50,7 +50,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
   }
 
   /// Returns the name of the namespace's StoreCluster, and throws unless there is exactly one.
-  public String onlyCluster() {
+  public String requireSingleClusterName() {
     List<UntypedStoreCluster> all = clusters();
     if (all.size() != 1) {
       throw all.isEmpty()

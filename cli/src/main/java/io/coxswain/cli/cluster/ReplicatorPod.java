@@ -31,7 +31,7 @@ public final class ReplicatorPod {
                 new UserError(
                     "%s has no running replicator. Check spec.standby and the condition"
                         + " ReplicationHealthy.",
-                    cluster.title()));
+                    cluster.displayName()));
     Stream<String> flags =
         pod.getSpec().getContainers().stream()
             .filter(container -> container.getName().equals(CONTAINER))

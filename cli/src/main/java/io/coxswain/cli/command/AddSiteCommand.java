@@ -69,7 +69,7 @@ final class AddSiteCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    requireLabel("--site", site);
+    requireDnsLabel("--site", site);
     if (replicas != null && (replicas < 1 || replicas > REPLICAS_MAX)) {
       throw new UserError("--replicas must be from 1 to %d.", REPLICAS_MAX);
     }
@@ -77,10 +77,10 @@ final class AddSiteCommand extends Subcommand {
     requirePeerUrl(wanted);
     try (KubernetesCluster cluster =
         target().openKubernetes(name, "Start the new members with --site; see docs/sites.md.")) {
-      ClusterNames joining = joiningNames(cluster.names());
+      ClusterNames joining = namesForNewSite(cluster.names());
       terminal()
           .out()
-          .print(new SiteManifests(Sites.of(cluster), joining, wanted, replicas).yaml(cluster));
+          .print(new SiteManifests(Sites.of(cluster), joining, wanted, replicas).renderYaml(cluster));
       terminal().out().flush();
       terminal()
           .printProgress(
@@ -104,11 +104,11 @@ final class AddSiteCommand extends Subcommand {
     };
   }
 
-  private ClusterNames joiningNames(ClusterNames inviting) {
+  private ClusterNames namesForNewSite(ClusterNames inviting) {
     String namespace = Objects.requireNonNullElse(targetNamespace, inviting.namespace());
     String chosen = Objects.requireNonNullElse(newName, inviting.name() + "-" + site);
-    requireLabel("--target-namespace", namespace);
-    requireLabel("--name", chosen);
+    requireDnsLabel("--target-namespace", namespace);
+    requireDnsLabel("--name", chosen);
     if (chosen.length() > NAME_CHARS_MAX || !Character.isLetter(chosen.charAt(0))) {
       throw new UserError(
           "the name %s must start with a letter and have at most %d characters. Set another"
@@ -118,7 +118,7 @@ final class AddSiteCommand extends Subcommand {
     return new ClusterNames(namespace, chosen);
   }
 
-  private static void requireLabel(String flag, String value) {
+  private static void requireDnsLabel(String flag, String value) {
     if (!value.matches(LABEL)) {
       throw new UserError(
           "%s must be at most 63 lowercase letters, digits and inner hyphens, not '%s'.",

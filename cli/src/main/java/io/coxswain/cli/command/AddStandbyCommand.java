@@ -51,19 +51,19 @@ final class AddStandbyCommand extends Subcommand {
     requireUrl("--primary-url", primaryUrl);
     requireUrl("--standby-url", standbyUrl);
     try (KubernetesCluster cluster = target().openKubernetes(name, "See docs/standby.md.")) {
-      StoreCluster resource = cluster.resource();
+      StoreCluster resource = cluster.fetchStoreCluster();
       StandbyStatus status = KubernetesCluster.status(resource).standby();
       if (status != null && status.role() != StandbyStatus.Role.PRIMARY) {
-        throw new UserError("%s is not a running primary. Check --context.", cluster.title());
+        throw new UserError("%s is not a running primary. Check --context.", cluster.displayName());
       }
       Manifests manifests = credentials.manifests(cluster);
       terminal()
           .out()
           .print(
-              credentials.yaml(cluster)
-                  + manifests.storeCluster(
+              credentials.renderSecret(cluster)
+                  + manifests.renderStoreCluster(
                       Objects.requireNonNullElse(newName, cluster.names().name()),
-                      spec(manifests, resource)));
+                      buildStandbySpec(manifests, resource)));
       terminal().out().flush();
       terminal()
           .printProgress(
@@ -78,7 +78,7 @@ final class AddStandbyCommand extends Subcommand {
     return 0;
   }
 
-  private ObjectNode spec(Manifests manifests, StoreCluster primary) {
+  private ObjectNode buildStandbySpec(Manifests manifests, StoreCluster primary) {
     ObjectNode spec = manifests.portableSpec(primary, "/clientService/type");
     spec.withObject("/tls").putArray("hosts").add(standbyUrl.getHost());
     spec.putObject("standby")

@@ -51,7 +51,7 @@ final class BackupCommand extends Subcommand {
       if (file != null) {
         save(cluster, file);
       } else if (cluster instanceof KubernetesCluster kubernetes) {
-        request(kubernetes);
+        submitStoreBackup(kubernetes);
       } else {
         throw new UserError("backup storage is available only for a StoreCluster. %s", TO_A_FILE);
       }
@@ -59,11 +59,11 @@ final class BackupCommand extends Subcommand {
     return 0;
   }
 
-  private void request(KubernetesCluster cluster) throws InterruptedException {
-    if (cluster.resource().getSpec().backup() == null) {
+  private void submitStoreBackup(KubernetesCluster cluster) throws InterruptedException {
+    if (cluster.fetchStoreCluster().getSpec().backup() == null) {
       throw new UserError(
           "%s has no backup storage, because spec.backup is not set (see docs/backup.md). %s",
-          cluster.title(), TO_A_FILE);
+          cluster.displayName(), TO_A_FILE);
     }
     StoreBackup backup = new StoreBackup();
     backup.setSpec(new StoreBackupSpec(cluster.names().name()));

@@ -52,12 +52,12 @@ final class ConnectCommand extends Subcommand {
     try (KubernetesCluster cluster =
         target().openKubernetes(name, "Run etcdctl with the same flags instead.")) {
       ClusterNames names = cluster.names();
-      SiteSpec site = cluster.resource().getSpec().site();
+      SiteSpec site = cluster.fetchStoreCluster().getSpec().site();
       String root = names.userSecret(UserSpec.ROOT);
       // Only the owner site has the root password, and a standby has none before its promotion.
       Map<String, String> credentials =
           cluster.credentials(
-              site == null && cluster.resource().getSpec().standby() == null
+              site == null && cluster.fetchStoreCluster().getSpec().standby() == null
                   ? List.of(root, names.clientSecret())
                   : List.of(root, names.operatorSecret(), names.clientSecret()));
       ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);
@@ -76,7 +76,7 @@ final class ConnectCommand extends Subcommand {
         terminal()
             .printProgress(
                 "In this shell, etcdctl and coxswain connect to %s. Type exit to leave. Try: etcdctl endpoint status -w table"
-                    .formatted(cluster.title()));
+                    .formatted(cluster.displayName()));
       }
       return start(process).waitFor();
     }
@@ -111,7 +111,7 @@ final class ConnectCommand extends Subcommand {
     List<URI> urls = cluster.addresses().stream().flatMap(one -> one.url().stream()).toList();
     if (urls.isEmpty()) {
       throw new UserError(
-          "no member of %s is running. Run the status command to see why.", cluster.title());
+          "no member of %s is running. Run the status command to see why.", cluster.displayName());
     }
     if (urls.getFirst().getScheme().equals("https")
         && !credentials.containsKey(ClientCredentials.CA_CERTIFICATE)) {

@@ -29,17 +29,17 @@ final class FenceCommand extends Subcommand {
         target()
             .openKubernetes(
                 name, "Use coxswain-store standby fence instead; see docs/standby.md.")) {
-      StoreCluster resource = cluster.resource();
+      StoreCluster resource = cluster.fetchStoreCluster();
       String clusterId = KubernetesCluster.status(resource).clusterId();
       if (resource.getSpec().standby() == null || clusterId == null) {
         throw new UserError(
-            "%s is not a running cluster with spec.standby. See docs/standby.md.", cluster.title());
+            "%s is not a running cluster with spec.standby. See docs/standby.md.", cluster.displayName());
       }
       consent.require(
           terminal(),
           "This makes %s (cluster ID %s, created at %s) reject writes. The cluster at %s stays the primary, and does not receive this one's data."
               .formatted(
-                  cluster.title(),
+                  cluster.displayName(),
                   clusterId,
                   resource.getMetadata().getCreationTimestamp(),
                   String.join(", ", resource.getSpec().standby().remoteEndpoints())),

@@ -79,7 +79,7 @@ final class HistoryCommand extends Subcommand {
                   "cluster-id",
                   clusterId != null
                       ? clusterId
-                      : KubernetesCluster.status(cluster.resource()).clusterId());
+                      : KubernetesCluster.status(cluster.fetchStoreCluster()).clusterId());
       return new ArchivePod(cluster)
           .run(command.list(), words.getLast(), terminal().out(), terminal().err());
     }

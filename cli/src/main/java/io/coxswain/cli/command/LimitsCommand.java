@@ -46,7 +46,7 @@ final class LimitsCommand extends Subcommand {
         throw new UserError(
             "the operator manages the limits of %s. Edit them in spec.auth.users or"
                 + " spec.store.prefixLimits; see docs/tenants.md.",
-            cluster.title());
+            cluster.displayName());
       }
       TenantRequests tenants = new TenantRequests(cluster, cluster.addresses());
       if (set != null) {

@@ -44,7 +44,7 @@ record Manifests(KubernetesCluster cluster, String namespace) {
 
   /// @param more the JSON pointers of further fields to copy
   ObjectNode portableSpec(StoreCluster resource, String... more) {
-    JsonNode source = format().convertValue(resource.getSpec(), JsonNode.class);
+    JsonNode source = serialization().convertValue(resource.getSpec(), JsonNode.class);
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     spec.putObject("tls");
     for (String field : Stream.concat(PORTABLE.stream(), Stream.of(more)).toList()) {
@@ -61,31 +61,31 @@ record Manifests(KubernetesCluster cluster, String namespace) {
     return spec;
   }
 
-  String storeCluster(String name, ObjectNode spec) {
-    ObjectNode resource = object(StoreCluster.class, name);
+  String renderStoreCluster(String name, ObjectNode spec) {
+    ObjectNode resource = newManifest(StoreCluster.class, name);
     resource.set("spec", spec);
-    return format().asYaml(resource);
+    return serialization().asYaml(resource);
   }
 
   /// Copies the certificate, the key and the CAs of a Secret.
-  String secret(String original, String name) {
-    Secret source = cluster.objects(Secret.class).withName(original).get();
+  String renderSecretCopy(String original, String name) {
+    Secret source = cluster.resourceClient(Secret.class).withName(original).get();
     if (source == null || !source.getData().keySet().containsAll(CREDENTIALS)) {
       throw new UserError(
           "the Secret %s is missing or incomplete. Wait until %s is Ready, then try again.",
-          original, cluster.title());
+          original, cluster.displayName());
     }
-    ObjectNode secret = object(Secret.class, name);
+    ObjectNode secret = newManifest(Secret.class, name);
     ObjectNode data = secret.putObject("data");
     CREDENTIALS.forEach(key -> data.put(key, source.getData().get(key)));
-    return format().asYaml(secret);
+    return serialization().asYaml(secret);
   }
 
-  private KubernetesSerialization format() {
+  private KubernetesSerialization serialization() {
     return cluster.client().getKubernetesSerialization();
   }
 
-  private ObjectNode object(Class<? extends HasMetadata> kind, String name) {
+  private ObjectNode newManifest(Class<? extends HasMetadata> kind, String name) {
     ObjectNode object =
         JsonNodeFactory.instance
             .objectNode()

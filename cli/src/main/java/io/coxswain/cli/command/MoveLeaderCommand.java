@@ -73,7 +73,7 @@ final class MoveLeaderCommand extends Subcommand {
     List<String> names = members.stream().map(SiteLayout::nameOf).toList();
     TransferLeadershipRequest.Builder request = TransferLeadershipRequest.newBuilder();
     if (to != null) {
-      Requests.requireMember(cluster.title(), names, to);
+      Requests.requireMember(cluster.displayName(), names, to);
       request.setTargetId(members.get(names.indexOf(to)).getID());
     }
     Reply<Long> moved =

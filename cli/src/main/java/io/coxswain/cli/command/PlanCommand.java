@@ -48,37 +48,37 @@ final class PlanCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    Optional<ObjectNode> wanted = file == null ? Optional.empty() : Optional.of(read(file));
+    Optional<ObjectNode> wanted = file == null ? Optional.empty() : Optional.of(readManifest(file));
     try (KubernetesCluster cluster =
         wanted
-            .map(this::open)
+            .map(this::openCluster)
             .orElseGet(() -> target().openKubernetes(name, NON_KUBERNETES_HINT))) {
       if (wanted.isEmpty()) {
         // If the StoreCluster is missing, this throws an error that lists the existing ones.
-        cluster.resource();
+        cluster.fetchStoreCluster();
       }
       Optional<UntypedStoreCluster> present =
           Optional.ofNullable(
-              cluster.objects(UntypedStoreCluster.class).withName(cluster.names().name()).get());
+              cluster.resourceClient(UntypedStoreCluster.class).withName(cluster.names().name()).get());
       UntypedStoreCluster proposed =
           wanted.map(one -> DryApply.run(cluster, present, one)).orElseGet(present::orElseThrow);
       JsonNode before =
           present.map(UntypedStoreCluster::getSpec).orElse(JsonNodeFactory.instance.objectNode());
       PlanReport report =
           new PlanReport(
-              cluster.title(),
+              cluster.displayName(),
               PlanReport.changes("spec", before, proposed.getSpec()).toList(),
               forecast(cluster, proposed));
       if (wanted.isPresent() && report.changes().isEmpty()) {
         terminal()
-            .printProgress("The file changes nothing in the spec of " + cluster.title() + ".");
+            .printProgress("The file changes nothing in the spec of " + cluster.displayName() + ".");
       }
       terminal().show(output.format, report, PlanScreen.render(report, terminal().style()));
     }
     return 0;
   }
 
-  private ObjectNode read(String source) throws IOException {
+  private ObjectNode readManifest(String source) throws IOException {
     byte[] text =
         source.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(source));
     List<ObjectNode> found =
@@ -95,7 +95,7 @@ final class PlanCommand extends Subcommand {
     return found.getFirst();
   }
 
-  private KubernetesCluster open(ObjectNode wanted) {
+  private KubernetesCluster openCluster(ObjectNode wanted) {
     String namespace = wanted.at("/metadata/namespace").asText(target().namespace);
     if (target().namespace != null && !target().namespace.equals(namespace)) {
       throw new UserError(

@@ -69,7 +69,7 @@ final class PrefixRestoreOptions {
           terminal,
           "This returns all keys of %s that start with '%s' to their state at %s, and deletes those that were created later. --dry-run lists the changes."
               .formatted(
-                  cluster.title(),
+                  cluster.displayName(),
                   prefix,
                   at.time() != null ? at.time() : "revision " + at.revision()),
           cluster.names().name());

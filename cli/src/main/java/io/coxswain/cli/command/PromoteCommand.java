@@ -58,9 +58,9 @@ final class PromoteCommand extends Subcommand {
         target()
             .openKubernetes(
                 name, "Use coxswain-store standby promote instead; see docs/standby.md.")) {
-      StoreCluster resource = cluster.resource();
+      StoreCluster resource = cluster.fetchStoreCluster();
       if (resource.getSpec().standby() == null) {
-        throw new UserError("%s has no spec.standby. See docs/standby.md.", cluster.title());
+        throw new UserError("%s has no spec.standby. See docs/standby.md.", cluster.displayName());
       }
       Optional<Condition> takeover = KubernetesCluster.condition(resource, "TakeoverReady");
       if (dryRun) {
@@ -78,9 +78,9 @@ final class PromoteCommand extends Subcommand {
         throw new UserError(
             "%s is fenced, and lacks all writes of its successor. Check --context. If the successor"
                 + " is lost permanently, use --force --unfence.",
-            cluster.title());
+            cluster.displayName());
       }
-      consent.require(terminal(), warning(cluster.title(), status), cluster.names().name());
+      consent.require(terminal(), warning(cluster.displayName(), status), cluster.names().name());
       requests.submitTask(
           cluster,
           terminal(),

@@ -34,7 +34,7 @@ final class Questions {
       }
       failures.append(Reply.describeFailures(List.of(reply)));
     }
-    throw Reply.noResponseError(cluster.title(), failures.toString());
+    throw Reply.noResponseError(cluster.displayName(), failures.toString());
   }
 
   private static int rank(DescribeResponse member) {

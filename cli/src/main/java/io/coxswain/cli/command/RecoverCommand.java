@@ -74,19 +74,19 @@ final class RecoverCommand extends Subcommand {
 
   /// Starts the recovery, or resumes waiting for one that an earlier run has started.
   private void recoverQuorum(KubernetesCluster cluster) throws IOException, InterruptedException {
-    StoreCluster resource = cluster.resource();
+    StoreCluster resource = cluster.fetchStoreCluster();
     Requests.requireMembers(cluster, survivor == null ? List.of() : List.of(survivor));
     Optional<StoreTask> open = findUnfinishedTask(cluster);
     if (open.isPresent()) {
-      requests.resume(cluster, terminal(), open.get());
+      requests.resumeWaiting(cluster, terminal(), open.get());
     } else if (hasNoLeader(resource)) {
-      requireAbandoned(cluster, resource);
+      requireOtherSitesAbandoned(cluster, resource);
       consent.require(
           terminal(),
           "This makes %s the only member of %s. Writes that only the other members had are permanently lost. If those members can start again with their data, start them instead."
               .formatted(
                   survivor == null ? "the surviving member with the most recent data" : survivor,
-                  cluster.title()),
+                  cluster.displayName()),
           cluster.names().name());
       requests.submitTask(
           cluster,
@@ -94,10 +94,10 @@ final class RecoverCommand extends Subcommand {
           "recover",
           StoreTaskSpec.recoverQuorum(
               cluster.names().name(), survivor, abandonSites.isEmpty() ? null : abandonSites));
-    } else if (Rejoin.condition(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isEmpty()) {
+    } else if (Rejoin.findConditionWithReason(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isEmpty()) {
       throw new UserError(
           "%s has not lost its quorum: %s. Run kubectl coxswain diagnose %s -n %s.",
-          cluster.title(),
+          cluster.displayName(),
           KubernetesCluster.condition(resource, "Available")
               .map(Condition::message)
               .orElse("the operator has not reported on it yet"),
@@ -106,7 +106,7 @@ final class RecoverCommand extends Subcommand {
     }
   }
 
-  private void requireAbandoned(KubernetesCluster cluster, StoreCluster resource) {
+  private void requireOtherSitesAbandoned(KubernetesCluster cluster, StoreCluster resource) {
     if (abandonSites.isEmpty() && Sites.members(resource).isEmpty()) {
       return;
     }
@@ -116,7 +116,7 @@ final class RecoverCommand extends Subcommand {
       throw new UserError(
           "%s has members in other sites. If they are only cut off, a recovery creates a second"
               + " cluster. Stop them permanently, then add --abandon-sites %s.",
-          cluster.title(), String.join(",", sites.otherSites()));
+          cluster.displayName(), String.join(",", sites.otherSites()));
     }
     if (!abandonSites.isEmpty()) {
       terminal()
@@ -146,6 +146,6 @@ final class RecoverCommand extends Subcommand {
   /// A coarse check for a lost quorum. The operator runs the exact safety checks.
   private static boolean hasNoLeader(StoreCluster resource) {
     return Stream.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.UNREACHABLE)
-        .anyMatch(reason -> Rejoin.condition(resource, "Available", reason).isPresent());
+        .anyMatch(reason -> Rejoin.findConditionWithReason(resource, "Available", reason).isPresent());
   }
 }

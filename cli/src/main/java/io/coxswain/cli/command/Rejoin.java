@@ -30,7 +30,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
   private static final Duration POLL = Duration.ofMillis(500);
 
   /// Returns the condition of this type if it has the given reason, and otherwise empty.
-  static Optional<Condition> condition(StoreCluster resource, String type, Reason reason) {
+  static Optional<Condition> findConditionWithReason(StoreCluster resource, String type, Reason reason) {
     return KubernetesCluster.condition(resource, type)
         .filter(found -> found.reason().equals(reason.pascalCase()));
   }
@@ -41,13 +41,13 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     for (long polls = timeout.dividedBy(POLL); ; polls--) {
       StoreCluster resource =
           Requests.getWithRetries(
-              cluster.objects(StoreCluster.class).withName(cluster.names().name()),
+              cluster.resourceClient(StoreCluster.class).withName(cluster.names().name()),
               "the StoreCluster was deleted.");
       if (isComplete(resource)) {
         printResult(resource);
         return;
       }
-      Optional<Condition> kept = condition(resource, "Progressing", Reason.VOLUME_KEPT);
+      Optional<Condition> kept = findConditionWithReason(resource, "Progressing", Reason.VOLUME_KEPT);
       String message =
           KubernetesCluster.condition(resource, "Progressing").map(Condition::message).orElse("");
       if (kept.isPresent()) {
@@ -78,13 +78,13 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     StoreClusterStatus status = KubernetesCluster.status(resource);
     terminal
         .out()
-        .printf("Done: %s has %d healthy members.%n", cluster.title(), status.votingMembers());
-    if (condition(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isPresent()) {
+        .printf("Done: %s has %d healthy members.%n", cluster.displayName(), status.votingMembers());
+    if (findConditionWithReason(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isPresent()) {
       terminal
           .out()
           .printf(
               "Restart clients that cache data. Then acknowledge the possible data loss:%n  %s%n",
-              cluster.names().acceptCommand(Objects.requireNonNull(status.clusterId())));
+              cluster.names().acceptClusterIdCommand(Objects.requireNonNull(status.clusterId())));
     }
   }
 
@@ -96,10 +96,10 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
       if (!words.contains(name)) {
         continue;
       }
-      PersistentVolumeClaim pvc = cluster.objects(PersistentVolumeClaim.class).withName(name).get();
+      PersistentVolumeClaim pvc = cluster.resourceClient(PersistentVolumeClaim.class).withName(name).get();
       if (pvc != null && holdsOldData(resource, pvc)) {
-        confirm(name, pod);
-        Pod user = cluster.objects(Pod.class).withName(pod).get();
+        confirmPvcDeletion(name, pod);
+        Pod user = cluster.resourceClient(Pod.class).withName(pod).get();
         delete(pvc);
         // A PVC stays until the pod that uses it is gone.
         Optional.ofNullable(user).ifPresent(this::deleteIfPresent);
@@ -119,7 +119,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
             .noneMatch(present -> member.equals(present.memberId()));
   }
 
-  private void confirm(String pvc, String pod) throws IOException {
+  private void confirmPvcDeletion(String pvc, String pod) throws IOException {
     String warning =
         "The PVC %s holds the data of a lost member, possibly with writes that the survivor lacks. It must be deleted before %s can join."
             .formatted(pvc, pod);

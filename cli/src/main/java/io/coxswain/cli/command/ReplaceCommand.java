@@ -38,7 +38,7 @@ final class ReplaceCommand extends Subcommand {
       consent.require(
           terminal(),
           "This deletes the volume %s of %s, which holds one of %d copies of the data. The operator rejects the request unless the other members form a quorum."
-              .formatted(cluster.names().volume(member), cluster.title(), copies),
+              .formatted(cluster.names().volume(member), cluster.displayName(), copies),
           member);
       requests.submitTask(
           cluster,

@@ -41,7 +41,7 @@ final class Requests {
   ///
   /// @return the members of all sites
   static List<String> requireMembers(KubernetesCluster cluster, List<String> named) {
-    StoreCluster resource = cluster.resource();
+    StoreCluster resource = cluster.fetchStoreCluster();
     List<SitesStatus.Member> everywhere = Sites.members(resource);
     for (SitesStatus.Member member : everywhere) {
       if (named.contains(member.name()) && cluster.names().ordinal(member.name()).isEmpty()) {
@@ -55,7 +55,7 @@ final class Requests {
             .flatMap(List::stream)
             .map(MemberStatus::name)
             .toList();
-    named.forEach(member -> requireMember(cluster.title(), members, member));
+    named.forEach(member -> requireMember(cluster.displayName(), members, member));
     return everywhere.isEmpty()
         ? members
         : everywhere.stream().map(SitesStatus.Member::name).toList();
@@ -82,7 +82,7 @@ final class Requests {
   }
 
   /// Follows a task that was submitted earlier.
-  void resume(KubernetesCluster cluster, Terminal terminal, StoreTask task)
+  void resumeWaiting(KubernetesCluster cluster, Terminal terminal, StoreTask task)
       throws InterruptedException {
     terminal.printProgress(
         "The StoreTask %s is in progress.".formatted(task.getMetadata().getName()));

@@ -61,7 +61,7 @@ final class RestoreCommand extends Subcommand {
     }
     try (KubernetesCluster cluster =
         target().openKubernetes(name, "Use coxswain-store restore instead; see docs/backup.md.")) {
-      StoreCluster resource = cluster.resource();
+      StoreCluster resource = cluster.fetchStoreCluster();
       if (Stream.of(backup, time, revision).filter(Objects::nonNull).count() != 1) {
         throw new UserError(
             "specify exactly one of --backup, --time and --revision. %s",
@@ -74,7 +74,7 @@ final class RestoreCommand extends Subcommand {
       consent.require(
           terminal(),
           "This stops all members of %s and discards every write after %s. The current data stays on the volumes until you delete it."
-              .formatted(cluster.title(), moment),
+              .formatted(cluster.displayName(), moment),
           cluster.names().name());
       requests.submitTask(
           cluster, terminal(), "restore", StoreTaskSpec.restore(cluster.names().name(), spec()));
@@ -118,7 +118,7 @@ final class RestoreCommand extends Subcommand {
   private String describeBackupTarget(
       String backup, KubernetesCluster cluster, StoreCluster resource) {
     StoreBackup found =
-        Optional.ofNullable(cluster.objects(StoreBackup.class).withName(backup).get())
+        Optional.ofNullable(cluster.resourceClient(StoreBackup.class).withName(backup).get())
             .filter(one -> verifiedSnapshot(one).isPresent())
             .orElseThrow(() ->
                 new UserError(
@@ -170,7 +170,7 @@ final class RestoreCommand extends Subcommand {
 
   private static String describeRestorePoints(KubernetesCluster cluster, StoreCluster resource) {
     List<StoreBackup> backups =
-        cluster.objects(StoreBackup.class).list().getItems().stream()
+        cluster.resourceClient(StoreBackup.class).list().getItems().stream()
             .filter(one -> one.getSpec().cluster().equals(cluster.names().name()))
             .filter(one -> verifiedSnapshot(one).isPresent())
             .sorted(
@@ -180,7 +180,7 @@ final class RestoreCommand extends Subcommand {
             .limit(LISTED_MAX)
             .toList();
     if (backups.isEmpty()) {
-      return cluster.title() + " has no verified backups. See docs/backup.md to set them up.";
+      return cluster.displayName() + " has no verified backups. See docs/backup.md to set them up.";
     }
     return earliestRestorableTime(resource)
             .map("The earliest restorable time is %s. "::formatted)

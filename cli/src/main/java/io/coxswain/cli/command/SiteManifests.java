@@ -27,23 +27,23 @@ record SiteManifests(
   }
 
   /// @param cluster the StoreCluster of an existing site
-  String yaml(KubernetesCluster cluster) {
-    requireRegistered();
-    requireUnused();
+  String renderYaml(KubernetesCluster cluster) {
+    requireFirstSiteRegistered();
+    requireNamesAndPeerUrlUnused();
     KubernetesSerialization format = cluster.client().getKubernetesSerialization();
     Manifests manifests = new Manifests(cluster, names.namespace());
     ObjectNode spec = manifests.portableSpec(existing.resource());
     if (replicas != null || wanted.role() == SiteSpec.Role.TIE_BREAKER) {
       spec.put("replicas", replicas == null ? 1 : replicas);
     }
-    spec.set("site", format.convertValue(site(cluster.names()), JsonNode.class));
-    return manifests.secret(cluster.names().peerSecret(), secretName(names))
-        + manifests.storeCluster(names.name(), spec);
+    spec.set("site", format.convertValue(buildSiteSpec(cluster.names()), JsonNode.class));
+    return manifests.renderSecretCopy(cluster.names().peerSecret(), secretName(names))
+        + manifests.renderStoreCluster(names.name(), spec);
   }
 
   /// Throws if the first site has not registered yet. Until it has, its members may have peer URLs
   /// that resolve only in their own Kubernetes cluster.
-  private void requireRegistered() {
+  private void requireFirstSiteRegistered() {
     if (existing.status().owner() == null) {
       throw new UserError(
           "%s has not registered as a site yet; its condition SitesHealthy says why. Wait until it"
@@ -52,7 +52,7 @@ record SiteManifests(
     }
   }
 
-  private void requireUnused() {
+  private void requireNamesAndPeerUrlUnused() {
     if (wanted.name().equals(existing.own().name())
         || existing.otherSites().contains(wanted.name())) {
       throw new UserError(
@@ -71,7 +71,7 @@ record SiteManifests(
     }
   }
 
-  private SiteSpec site(ClusterNames existingNames) {
+  private SiteSpec buildSiteSpec(ClusterNames existingNames) {
     List<String> endpoints =
         existing.status().knownMembers().stream()
             .map(SitesStatus.Member::peerURL)

@@ -12,17 +12,17 @@ import java.util.stream.Stream;
 /// A StoreCluster that is one site of a cluster, and what its operator has reported about all sites.
 record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus status) {
   static Sites of(KubernetesCluster cluster) {
-    StoreCluster resource = cluster.resource();
+    StoreCluster resource = cluster.fetchStoreCluster();
     SiteSpec own = resource.getSpec().site();
     if (own == null) {
-      throw new UserError("%s has no spec.site. See docs/sites.md.", cluster.title());
+      throw new UserError("%s has no spec.site. See docs/sites.md.", cluster.displayName());
     }
     SitesStatus status = KubernetesCluster.status(resource).sites();
     if (status == null || status.knownMembers().isEmpty()) {
       throw new UserError(
-          "%s has no status.sites yet. Wait until it is Ready, then try again.", cluster.title());
+          "%s has no status.sites yet. Wait until it is Ready, then try again.", cluster.displayName());
     }
-    return new Sites(cluster.title(), resource, own, status);
+    return new Sites(cluster.displayName(), resource, own, status);
   }
 
   /// Returns the members of all sites, or an empty list if the StoreCluster has no `status.sites`.

@@ -33,15 +33,15 @@ final class StandbyCredentials {
         cluster, Objects.requireNonNullElse(targetNamespace, cluster.names().namespace()));
   }
 
-  String yaml(KubernetesCluster cluster) {
-    StoreClusterSpec spec = cluster.resource().getSpec();
+  String renderSecret(KubernetesCluster cluster) {
+    StoreClusterSpec spec = cluster.fetchStoreCluster().getSpec();
     if (spec.tls() == null || spec.site() != null) {
       throw new UserError(
           "%s needs spec.tls and no spec.site to be part of a pair. See docs/standby.md.",
-          cluster.title());
+          cluster.displayName());
     }
     if (spec.auth() == null) {
-      return manifests(cluster).secret(cluster.names().clientSecret(), secret);
+      return manifests(cluster).renderSecretCopy(cluster.names().clientSecret(), secret);
     }
     // Require a user with a certificate, because a password is valid only while its own site is the
     // primary.
@@ -50,8 +50,8 @@ final class StandbyCredentials {
       throw new UserError(
           "%s has no user %s with root access and a certificate. Add {name: replicator, root: true}"
               + " to spec.auth.users, or name another with --root-user.",
-          cluster.title(), user);
+          cluster.displayName(), user);
     }
-    return manifests(cluster).secret(cluster.names().userSecret(user), secret);
+    return manifests(cluster).renderSecretCopy(cluster.names().userSecret(user), secret);
   }
 }

@@ -21,7 +21,7 @@ final class StandbyCredentialsCommand extends Subcommand {
   @Override
   public Integer call() {
     try (KubernetesCluster cluster = target().openKubernetes(name, "See docs/standby.md.")) {
-      terminal().out().print(credentials.yaml(cluster));
+      terminal().out().print(credentials.renderSecret(cluster));
       terminal().out().flush();
     }
     return 0;

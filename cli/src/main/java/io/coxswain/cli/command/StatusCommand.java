@@ -39,7 +39,7 @@ final class StatusCommand extends Subcommand {
       return 0;
     }
     try (Cluster cluster = target().open(name)) {
-      watch.show(terminal(), output.format, () -> frame(cluster));
+      watch.show(terminal(), output.format, () -> renderFrame(cluster));
     }
     return 0;
   }
@@ -52,16 +52,16 @@ final class StatusCommand extends Subcommand {
       watch.show(
           terminal(),
           output.format,
-          () -> frame(Overview.of(connection.allClusters(), Instant.now())));
+          () -> renderFrame(Overview.of(connection.allClusters(), Instant.now())));
     }
   }
 
-  private WatchOptions.Frame frame(Overview overview) {
+  private WatchOptions.Frame renderFrame(Overview overview) {
     return new WatchOptions.Frame(
         overview, OverviewScreen.render(overview, terminal().style()), overview.at());
   }
 
-  private WatchOptions.Frame frame(Cluster cluster) {
+  private WatchOptions.Frame renderFrame(Cluster cluster) {
     ClusterReport report = ClusterReports.of(Facts.collect(cluster));
     return new WatchOptions.Frame(
         report, StatusScreen.renderStatus(report, terminal().style()), report.at());

@@ -35,7 +35,7 @@ final class TakeOwnershipCommand extends Subcommand {
         consent.require(
             terminal(),
             "This applies the settings of %s to all sites. Users that its spec lacks are deleted."
-                .formatted(cluster.title()),
+                .formatted(cluster.displayName()),
             cluster.names().name());
       }
       requests.submitTask(

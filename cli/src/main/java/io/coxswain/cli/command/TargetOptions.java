@@ -112,7 +112,7 @@ final class TargetOptions {
     }
     Namespace opened = Namespace.open(kubeconfig, context, inNamespace);
     return new KubernetesCluster(
-        opened, name == null ? opened.onlyCluster() : withoutKind(name), credentials(Map.of()));
+        opened, name == null ? opened.requireSingleClusterName() : stripKindPrefix(name), credentials(Map.of()));
   }
 
   /// Rejects `--user` and `--cert` for commands that run with a pod's credentials. The flags would
@@ -134,7 +134,7 @@ final class TargetOptions {
   }
 
   /// Strips a kind prefix, as in kubectl's `stc/config`, and validates the name.
-  private static String withoutKind(String name) {
+  private static String stripKindPrefix(String name) {
     String bare = name.replaceFirst("^(stc|storeclusters?(\\.coxswain\\.dev)?)/", "");
     if (!bare.matches("[a-z0-9][-a-z0-9.]*")) {
       throw new UserError(

@@ -73,15 +73,15 @@ final class TenantOptions {
       throw new UserError(
           "--max-bytes is '%s', but must be a size such as 200Mi, 1.5Gi or 500M.", bytes);
     }
-    requireCount("--max-keys", keys);
-    requireCount("--max-leases", leases);
-    requireCount("--max-watchers", watchers);
+    requireNonNegative("--max-keys", keys);
+    requireNonNegative("--max-leases", leases);
+    requireNonNegative("--max-watchers", watchers);
     if (weight != null && (weight < 1 || weight > WEIGHT_MAX)) {
       throw new UserError("--weight is %d, but must be from 1 to %d.", weight, WEIGHT_MAX);
     }
   }
 
-  private static void requireCount(String flag, @Nullable Long value) {
+  private static void requireNonNegative(String flag, @Nullable Long value) {
     if (value != null && value < 0) {
       throw new UserError("%s is %d, but must be positive, or 0 for no limit.", flag, value);
     }

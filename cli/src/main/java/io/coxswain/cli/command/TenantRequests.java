@@ -48,7 +48,7 @@ final class TenantRequests {
   LimitsReport report() {
     List<Reply<ListTenantsResponse>> replies = cluster.members().read(addresses, LIST);
     if (replies.stream().allMatch(reply -> reply.response().isEmpty())) {
-      throw Reply.noResponseError(cluster.title(), Reply.describeFailures(replies));
+      throw Reply.noResponseError(cluster.displayName(), Reply.describeFailures(replies));
     }
     return LimitsReport.of(replies);
   }
@@ -59,9 +59,9 @@ final class TenantRequests {
     ListTenantsRequest request = ListTenantsRequest.newBuilder().setSerializable(true).build();
     var list =
         MemberCall.of(AdminGrpc.getListTenantsMethod(), request, Members.DESCRIBE_TIMEOUT)
-            .emptyIf(Failures::isUnimplemented);
+            .emptyOnError(Failures::isUnimplemented);
     ListTenantsResponse none = ListTenantsResponse.getDefaultInstance();
-    return LimitsReport.of(cluster.members().read(addresses, one -> list.on(one).orElse(none)));
+    return LimitsReport.of(cluster.members().read(addresses, one -> list.execute(one).orElse(none)));
   }
 
   Optional<Tenant> find(String name) {
@@ -87,7 +87,7 @@ final class TenantRequests {
         addresses,
         member -> {
           try {
-            return request.on(member);
+            return request.execute(member);
           } catch (StatusRuntimeException failed) {
             if (REJECTIONS.contains(failed.getStatus().getCode())) {
               throw new UserError("the limits were not changed: %s", Explanations.of(failed));

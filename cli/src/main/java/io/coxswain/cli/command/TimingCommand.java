@@ -30,15 +30,15 @@ final class TimingCommand extends Subcommand {
   @Override
   public Integer call() throws InterruptedException {
     try (Cluster cluster = target().open(name)) {
-      watch.show(terminal(), output.format, () -> frame(cluster));
+      watch.show(terminal(), output.format, () -> renderFrame(cluster));
     }
     return 0;
   }
 
-  private WatchOptions.Frame frame(Cluster cluster) {
+  private WatchOptions.Frame renderFrame(Cluster cluster) {
     List<Reply<MemberHistory>> replies =
         cluster.members().read(cluster.addresses(), MemberHistory::fetch);
-    TimingReport report = TimingReports.of(cluster.title(), replies);
+    TimingReport report = TimingReports.of(cluster.displayName(), replies);
     int changesMax = watch.enabled ? WATCHED_CHANGES_MAX : Integer.MAX_VALUE;
     return new WatchOptions.Frame(
         report, TimingScreen.render(report, terminal().style(), changesMax), report.at());

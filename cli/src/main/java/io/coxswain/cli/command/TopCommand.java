@@ -73,7 +73,7 @@ final class TopCommand extends Subcommand {
       terminal().printProgress("Sampling requests for %d s...".formatted(seconds));
       UsageReport report =
           UsageReport.of(
-              sample(members, addresses),
+              sampleTraffic(members, addresses),
               sizes,
               new TenantRequests(cluster, addresses).localReport(),
               limit,
@@ -89,7 +89,7 @@ final class TopCommand extends Subcommand {
     }
   }
 
-  private List<Reply<SampleTrafficResponse>> sample(
+  private List<Reply<SampleTrafficResponse>> sampleTraffic(
       Members members, List<Members.Address> addresses) {
     SampleTrafficRequest request =
         SampleTrafficRequest.newBuilder().setMillis(seconds * 1000).setDepth(depth).build();

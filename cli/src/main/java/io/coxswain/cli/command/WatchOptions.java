@@ -23,18 +23,18 @@ final class WatchOptions {
   /// failure of the first frame ends the command.
   void show(Terminal terminal, Terminal.Format format, Supplier<Frame> frames)
       throws InterruptedException {
-    showOne(terminal, format, frames.get());
+    showFrame(terminal, format, frames.get());
     while (enabled && !terminal.out().checkError()) {
       Thread.sleep(REDRAW);
       try {
-        showOne(terminal, format, frames.get());
+        showFrame(terminal, format, frames.get());
       } catch (RuntimeException failed) {
         showFailure(terminal, format, failed);
       }
     }
   }
 
-  private void showOne(Terminal terminal, Terminal.Format format, Frame frame) {
+  private void showFrame(Terminal terminal, Terminal.Format format, Frame frame) {
     if (enabled && format == Terminal.Format.TEXT) {
       terminal.redraw(frame.screen() + "\n" + frame.at() + "; press Ctrl-C to exit.\n");
     } else {

@@ -77,22 +77,22 @@ public final class Bundle {
     try (ZipOutputStream zip = new ZipOutputStream(file)) {
       for (Map.Entry<String, String> entry : bundle.files.entrySet()) {
         zip.putNextEntry(new ZipEntry(entry.getKey()));
-        String redacted = Redaction.withoutUrlLogins(bundle.withoutUid(entry.getValue()));
-        zip.write(printable(redacted).getBytes(UTF_8));
+        String redacted = Redaction.redactUrlCredentials(bundle.redactClusterUid(entry.getValue()));
+        zip.write(sanitizeLines(redacted).getBytes(UTF_8));
       }
     }
     return bundle.missing;
   }
 
   /// Escapes control characters and truncates long lines. Older members pass text from clients into their logs and metrics unchanged.
-  static String printable(String file) {
+  static String sanitizeLines(String file) {
     return Stream.of(file.split("\n", -1))
         .map(line -> SafeText.document(SafeText.truncate(line, LINE_CHARS_MAX)))
         .collect(Collectors.joining("\n"));
   }
 
   /// Redacts the StoreCluster's UID, which is the backup agent's bearer token if TLS is off.
-  private String withoutUid(String text) {
+  private String redactClusterUid(String text) {
     return facts
         .resource()
         .map(resource -> text.replace(resource.getMetadata().getUid(), "(uid of the cluster)"))
@@ -110,21 +110,21 @@ public final class Bundle {
   private void addMemberFiles() throws InterruptedException {
     for (Reply<DescribeResponse> reply : facts.replies()) {
       add(
-          folder(reply.member()) + "describe.json",
+          memberDirectory(reply.member()) + "describe.json",
           () ->
               JsonFormat.printer()
                   .print(reply.response().orElseThrow(() -> new IOException(reply.failure()))));
     }
     for (Members.Address address : cluster.addresses()) {
       add(
-          folder(address.member()) + "metrics.txt",
+          memberDirectory(address.member()) + "metrics.txt",
           () ->
               fetchMetrics(
                   address.url().orElseThrow(() -> new IOException(address.unavailableReason()))));
     }
   }
 
-  private static String folder(String member) {
+  private static String memberDirectory(String member) {
     return "members/" + member.replaceAll("[^-\\w]", "_") + "/";
   }
 
@@ -144,23 +144,23 @@ public final class Bundle {
   private void addKubernetesObjects(KubernetesCluster kubernetes) throws InterruptedException {
     String name = kubernetes.names().name();
     Pattern ours = Pattern.compile("(data-)?" + name + "(-(\\d+|backup.*|import.*|restore.*))?");
-    add("storecluster.yaml", () -> yaml(facts.resource().orElseThrow()));
-    add("storetasks.yaml", () -> yaml(kubernetes.tasks()));
+    add("storecluster.yaml", () -> toRedactedYaml(facts.resource().orElseThrow()));
+    add("storetasks.yaml", () -> toRedactedYaml(kubernetes.tasks()));
     add(
         "storebackups.yaml",
         () ->
-            yaml(
-                kubernetes.objects(StoreBackup.class).list().getItems().stream()
+            toRedactedYaml(
+                kubernetes.resourceClient(StoreBackup.class).list().getItems().stream()
                     .filter(backup -> backup.getSpec().cluster().equals(name))
                     .toList()));
-    add("statefulsets.yaml", () -> yaml(kubernetes.ownedObjects(StatefulSet.class)));
-    add("pods.yaml", () -> yaml(pods(kubernetes)));
-    add("volumes.yaml", () -> yaml(kubernetes.ownedObjects(PersistentVolumeClaim.class)));
+    add("statefulsets.yaml", () -> toRedactedYaml(kubernetes.ownedObjects(StatefulSet.class)));
+    add("pods.yaml", () -> toRedactedYaml(pods(kubernetes)));
+    add("volumes.yaml", () -> toRedactedYaml(kubernetes.ownedObjects(PersistentVolumeClaim.class)));
     add(
         "events.yaml",
         () ->
-            yaml(
-                kubernetes.objects(Event.class).list().getItems().stream()
+            toRedactedYaml(
+                kubernetes.resourceClient(Event.class).list().getItems().stream()
                     .filter(event ->
                         ours.matcher(String.valueOf(event.getInvolvedObject().getName())).matches())
                     .toList()));
@@ -171,7 +171,7 @@ public final class Bundle {
     return Stream.concat(
             kubernetes.pods().stream(),
             kubernetes
-                .objects(Pod.class)
+                .resourceClient(Pod.class)
                 .withLabel(AuxiliaryPod.OF_LABEL, kubernetes.names().name())
                 .list()
                 .getItems()
@@ -179,7 +179,7 @@ public final class Bundle {
         .toList();
   }
 
-  private static String yaml(Object objects) {
+  private static String toRedactedYaml(Object objects) {
     KubernetesSerialization serialization = new KubernetesSerialization();
     return serialization.asYaml(
         Redaction.apply(serialization.convertValue(objects, JsonNode.class)));
@@ -217,7 +217,7 @@ public final class Bundle {
                 .tailingLines(10 * LOG_LINES)
                 .getLog()
                 .lines())
-        .filter(line -> Redaction.isAbout(line, namespace, name))
+        .filter(line -> Redaction.isLogLineAboutCluster(line, namespace, name))
         .collect(Collectors.joining("\n"));
   }
 }

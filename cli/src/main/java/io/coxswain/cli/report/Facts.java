@@ -48,19 +48,19 @@ public record Facts(
   public static Facts collect(Cluster cluster) {
     Optional<KubernetesCluster> kubernetes =
         cluster instanceof KubernetesCluster found ? Optional.of(found) : Optional.empty();
-    Optional<StoreCluster> resource = kubernetes.map(KubernetesCluster::resource);
+    Optional<StoreCluster> resource = kubernetes.map(KubernetesCluster::fetchStoreCluster);
     CompletableFuture<List<Members.Address>> addresses =
         CompletableFuture.supplyAsync(cluster::addresses);
     CompletableFuture<List<Reply<DescribeResponse>>> replies =
         addresses.thenApplyAsync(all ->
-            StallCheck.confirmed(
+            StallCheck.describeAndRecheckStall(
                 () -> cluster.members().describe(all), Uninterruptibles::sleepUninterruptibly));
     List<StoreTask> tasks =
         kubernetes.map(found -> KubernetesCluster.listOrEmpty(found::tasks)).orElse(List.of());
     Map<String, Instant> expiries = cluster.certificateExpiries();
     List<Reply<DescribeResponse>> replied = replies.join();
     List<Finding> stalls = OlderMembers.detectStalls(cluster.members(), addresses.join(), replied);
-    return new Facts(cluster.title(), Instant.now(), replied, resource, tasks, expiries, stalls);
+    return new Facts(cluster.displayName(), Instant.now(), replied, resource, tasks, expiries, stalls);
   }
 
   Stream<DescribeResponse> responses() {
@@ -94,7 +94,7 @@ public record Facts(
   /// Whether the cluster has a leader that fails to commit entries.
   boolean areWritesStalled() {
     return stalls.stream().anyMatch(one -> one.getCause().equals(HealthFindings.WRITES_STALLED))
-        || StallCheck.isReported(replies);
+        || StallCheck.isStallReported(replies);
   }
 
   /// Whether the member is managed by the StoreCluster of another site.

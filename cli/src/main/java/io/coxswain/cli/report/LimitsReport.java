@@ -53,7 +53,7 @@ public record LimitsReport(List<Row> tenants, List<String> missing) {
                     status -> status.getTenant().getName(), TreeMap::new, Collectors.toList()))
             .values()
             .stream()
-            .map(LimitsReport::row)
+            .map(LimitsReport::toRow)
             .toList(),
         replies.stream()
             .filter(reply -> reply.response().isEmpty())
@@ -61,7 +61,7 @@ public record LimitsReport(List<Row> tenants, List<String> missing) {
             .toList());
   }
 
-  private static Row row(List<TenantStatus> byMember) {
+  private static Row toRow(List<TenantStatus> byMember) {
     Tenant tenant = byMember.getFirst().getTenant();
     TenantLimits limits = tenant.getLimits();
     return new Row(
@@ -70,16 +70,16 @@ public record LimitsReport(List<Row> tenants, List<String> missing) {
         tenant.getPrefixesList().stream().map(SafeText::key).toList(),
         tenant.getMode() == TenantMode.TENANT_MODE_OBSERVE ? "Observe" : "Enforce",
         tenant.getWeight(),
-        usage(byMember, TenantStatus::getBytes, limits.getBytes()),
-        usage(byMember, TenantStatus::getKeys, limits.getKeys()),
-        usage(byMember, TenantStatus::getLeases, limits.getLeases()),
-        usage(byMember, TenantStatus::getWatchers, limits.getWatchers()),
-        usage(byMember, TenantStatus::getKeyMemory, 0),
+        mergeUsage(byMember, TenantStatus::getBytes, limits.getBytes()),
+        mergeUsage(byMember, TenantStatus::getKeys, limits.getKeys()),
+        mergeUsage(byMember, TenantStatus::getLeases, limits.getLeases()),
+        mergeUsage(byMember, TenantStatus::getWatchers, limits.getWatchers()),
+        mergeUsage(byMember, TenantStatus::getKeyMemory, 0),
         byMember.stream().mapToLong(TenantStatus::getHistoryBytes).max().orElseThrow(),
         byMember.stream().allMatch(TenantStatus::getCounting));
   }
 
-  private static Usage usage(
+  private static Usage mergeUsage(
       List<TenantStatus> byMember, Function<TenantStatus, TenantUsage> resource, long limit) {
     List<TenantUsage> all = byMember.stream().map(resource).toList();
     return new Usage(

@@ -23,12 +23,12 @@ public record MemberHistory(
 
   /// Fetches a member's status and timing history.
   public static MemberHistory fetch(Channel member) throws IOException {
-    DescribeResponse described = MemberCall.describe(Members.DESCRIBE_TIMEOUT).on(member);
+    DescribeResponse described = MemberCall.describe(Members.DESCRIBE_TIMEOUT).execute(member);
     DescribeTimingHistoryRequest request = DescribeTimingHistoryRequest.getDefaultInstance();
     var history =
         MemberCall.of(AdminGrpc.getDescribeTimingHistoryMethod(), request, Members.DESCRIBE_TIMEOUT)
-            .emptyIf(Failures::isUnimplemented);
-    return new MemberHistory(described, history.on(member), Instant.now());
+            .emptyOnError(Failures::isUnimplemented);
+    return new MemberHistory(described, history.execute(member), Instant.now());
   }
 
   DescribeTimingHistoryResponse historyOrEmpty() {

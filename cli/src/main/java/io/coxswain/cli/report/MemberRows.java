@@ -44,7 +44,7 @@ final class MemberRows {
             rows.listed.stream().map(rows::nameOf))
         .flatMap(names -> names)
         .distinct()
-        .map(rows::row)
+        .map(rows::buildRow)
         .sorted(
             Comparator.comparing((ClusterReport.Member member) -> !member.role().equals(LEADER))
                 .thenComparing(ClusterReport.Member::name))
@@ -61,7 +61,7 @@ final class MemberRows {
         .orElseGet(() -> SiteLayout.nameOf(member));
   }
 
-  private ClusterReport.Member row(String name) {
+  private ClusterReport.Member buildRow(String name) {
     Optional<Member> member = listed.stream().filter(one -> nameOf(one).equals(name)).findFirst();
     Optional<MemberStatus> status =
         facts.memberStatuses().stream().filter(one -> one.name().equals(name)).findFirst();
@@ -91,7 +91,7 @@ final class MemberRows {
             ? null
             : failure,
         member.flatMap(this::lag).orElse(null),
-        response.map(this::figures).orElse(null));
+        response.map(this::toMeasurements).orElse(null));
   }
 
   private String siteOf(long memberId) {
@@ -105,7 +105,7 @@ final class MemberRows {
     boolean connected =
         facts
             .responses()
-            .flatMap(one -> link(one.getTelemetry(), member).stream())
+            .flatMap(one -> findLink(one.getTelemetry(), member).stream())
             .anyMatch(ClusterReport.Link::connected);
     if (facts.resource().isPresent()) {
       return facts.isManagedElsewhere(nameOf(member)) && (connected || member.getIsLearner());
@@ -142,7 +142,7 @@ final class MemberRows {
                 .findFirst());
   }
 
-  private ClusterReport.Figures figures(DescribeResponse member) {
+  private ClusterReport.Figures toMeasurements(DescribeResponse member) {
     Telemetry telemetry = member.getTelemetry();
     return new ClusterReport.Figures(
         member.getIdentity().getVersion(),
@@ -150,10 +150,10 @@ final class MemberRows {
         telemetry.getDisk().getRecentMillis(),
         telemetry.getPauses().getRecentMillis(),
         member.getSpace().getUsedBytes(),
-        listed.stream().flatMap(other -> link(telemetry, other).stream()).toList());
+        listed.stream().flatMap(other -> findLink(telemetry, other).stream()).toList());
   }
 
-  private Optional<ClusterReport.Link> link(Telemetry from, Member to) {
+  private Optional<ClusterReport.Link> findLink(Telemetry from, Member to) {
     return from.getLinksList().stream()
         .filter(link -> link.getMemberId() == to.getID())
         .findFirst()

@@ -38,7 +38,7 @@ public record Overview(String at, List<Row> clusters) {
     return new Overview(
         now.truncatedTo(ChronoUnit.SECONDS).toString(),
         resources.stream()
-            .map(Overview::row)
+            .map(Overview::toRow)
             .sorted(
                 Comparator.comparing(Row::state)
                     .thenComparing(Row::namespace)
@@ -46,7 +46,7 @@ public record Overview(String at, List<Row> clusters) {
             .toList());
   }
 
-  private static Row row(JsonNode resource) {
+  private static Row toRow(JsonNode resource) {
     JsonNode ready = condition(resource, "Ready");
     boolean current =
         !ready.isMissingNode()

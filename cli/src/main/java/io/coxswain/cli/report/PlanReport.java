@@ -16,7 +16,7 @@ public record PlanReport(String cluster, List<String> changes, List<Forecast.Sta
       return Stream.empty();
     }
     if (!before.isObject() || !after.isObject()) {
-      return Stream.of("%s: %s → %s".formatted(path, text(before), text(after)));
+      return Stream.of("%s: %s → %s".formatted(path, formatValue(before), formatValue(after)));
     }
     return Stream.concat(before.propertyStream(), after.propertyStream())
         .map(field -> field.getKey())
@@ -25,7 +25,7 @@ public record PlanReport(String cluster, List<String> changes, List<Forecast.Sta
         .flatMap(name -> changes(path + "." + name, before.path(name), after.path(name)));
   }
 
-  private static String text(JsonNode value) {
+  private static String formatValue(JsonNode value) {
     if (value.isMissingNode()) {
       return "(not set)";
     }

@@ -16,13 +16,13 @@ final class Redaction {
   private Redaction() {}
 
   /// Removes `USER:PASSWORD@` from every URL in a text.
-  static String withoutUrlLogins(String text) {
+  static String redactUrlCredentials(String text) {
     return URL_LOGIN.matcher(text).replaceAll(MARK + "@");
   }
 
   /// Whether a line of the operator's logs, in text or JSON, is about this StoreCluster. Other
   /// lines may concern other teams' clusters.
-  static boolean isAbout(String line, String namespace, String name) {
+  static boolean isLogLineAboutCluster(String line, String namespace, String name) {
     return line.contains(" %s/%s:".formatted(namespace, name))
         || (line.contains("\"namespace\":\"%s\"".formatted(namespace))
             && line.contains("\"storecluster\":\"%s\"".formatted(name)));

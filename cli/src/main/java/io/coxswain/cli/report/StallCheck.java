@@ -16,10 +16,10 @@ final class StallCheck {
 
   /// Sends `Describe` to the members. If they report a stall, waits for their next health check and
   /// returns the replies to a second request.
-  static List<Reply<DescribeResponse>> confirmed(
+  static List<Reply<DescribeResponse>> describeAndRecheckStall(
       Supplier<List<Reply<DescribeResponse>>> describe, Consumer<Duration> pause) {
     List<Reply<DescribeResponse>> first = describe.get();
-    if (!isReported(first)) {
+    if (!isStallReported(first)) {
       return first;
     }
     pause.accept(NEXT_HEALTH_CHECK);
@@ -27,7 +27,7 @@ final class StallCheck {
   }
 
   /// Whether the most up-to-date member knows a leader, but reports that it is not working.
-  static boolean isReported(List<Reply<DescribeResponse>> replies) {
+  static boolean isStallReported(List<Reply<DescribeResponse>> replies) {
     return replies.stream()
         .flatMap(reply -> reply.response().stream())
         .max(Facts.BY_FRESHNESS)

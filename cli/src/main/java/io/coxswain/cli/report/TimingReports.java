@@ -87,8 +87,8 @@ public final class TimingReports {
         merged.target().orElse(null),
         merged.epochs(),
         merged.roundTrips(),
-        merged.perMember(_ -> true, TimingSample::getPauseMillis),
-        merged.perMember(TimingSample::hasFsyncMillis, TimingSample::getFsyncMillis),
+        merged.seriesPerMember(_ -> true, TimingSample::getPauseMillis),
+        merged.seriesPerMember(TimingSample::hasFsyncMillis, TimingSample::getFsyncMillis),
         replies.stream()
             .flatMap(reply ->
                 merged.whyIncomplete(reply).map(why -> reply.member() + ": " + why).stream())
@@ -188,7 +188,7 @@ public final class TimingReports {
         .toList();
   }
 
-  private List<Series> perMember(
+  private List<Series> seriesPerMember(
       Predicate<TimingSample> measured, ToDoubleFunction<TimingSample> millis) {
     return members.stream()
         .filter(member -> member.history().isPresent())

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// The result of `top`: traffic by prefix and by client, summed over all members, and the largest
+/// The result of `highestLoads`: traffic by prefix and by client, summed over all members, and the largest
 /// prefixes and keys. Each ranking has the largest entry first.
 ///
 /// @param missing members that are not counted, and why
@@ -79,7 +79,7 @@ public record UsageReport(
 
     /// The sort key. One call weighs as much as 4 KiB of traffic or one watcher, so that a rare
     /// huge range ranks alongside many small puts.
-    private double weight() {
+    private double rankingScore() {
       return reads + writes + otherCalls + (bytesIn + bytesOut) / 4096 + watchers;
     }
   }
@@ -99,15 +99,15 @@ public record UsageReport(
             .flatMap(reply -> reply.response().stream())
             .flatMap(sample -> sample.getRowsList().stream())
             .filter(row -> !row.getUser().isEmpty())
-            .map(row -> Map.entry(client(row), row.getUser()))
+            .map(row -> Map.entry(clientLabel(row), row.getUser()))
             .distinct()
             .collect(
                 Collectors.groupingBy(
                     Map.Entry::getKey,
                     Collectors.mapping(Map.Entry::getValue, Collectors.joining(", ", " as ", ""))));
     return new UsageReport(
-        top(samples, UsageReport::prefix, limit),
-        top(samples, UsageReport::client, limit).stream()
+        highestLoads(samples, UsageReport::prefixLabel, limit),
+        highestLoads(samples, UsageReport::clientLabel, limit).stream()
             .map(load ->
                 load.withName(
                     (load.name().startsWith("(") ? load.name() : describe.apply(load.name()))
@@ -115,8 +115,8 @@ public record UsageReport(
             .toList(),
         sizes.getKeys(),
         sizes.getBytes(),
-        sizes.getPrefixesList().stream().map(UsageReport::size).toList(),
-        sizes.getLargestList().stream().map(UsageReport::size).toList(),
+        sizes.getPrefixesList().stream().map(UsageReport::toSize).toList(),
+        sizes.getLargestList().stream().map(UsageReport::toSize).toList(),
         samples.stream()
             .filter(reply -> reply.response().isEmpty())
             .map(reply -> reply.member() + ": " + reply.failure())
@@ -124,7 +124,7 @@ public record UsageReport(
         limits);
   }
 
-  private static List<Load> top(
+  private static List<Load> highestLoads(
       List<Reply<SampleTrafficResponse>> samples, Function<Traffic, String> name, int limit) {
     Map<String, Load> sums = new TreeMap<>();
     for (SampleTrafficResponse sample :
@@ -135,32 +135,32 @@ public record UsageReport(
       }
     }
     return sums.values().stream()
-        .sorted(Comparator.comparingDouble(Load::weight).reversed())
+        .sorted(Comparator.comparingDouble(Load::rankingScore).reversed())
         .limit(limit)
         .toList();
   }
 
-  private static String prefix(Traffic row) {
+  private static String prefixLabel(Traffic row) {
     if (row.hasPrefix()) {
-      return text(row.getPrefix());
+      return formatKey(row.getPrefix());
     }
     boolean hasKeys =
         READS.contains(row.getMethod()) || WRITES.contains(row.getMethod()) || row.getCalls() == 0;
     return hasKeys ? "(other prefixes)" : "(" + row.getMethod() + ")";
   }
 
-  private static String client(Traffic row) {
+  private static String clientLabel(Traffic row) {
     if (row.getOthers()) {
       return "(other clients)";
     }
     return row.getAddress().isEmpty() ? "(HTTP, unix socket, locks)" : row.getAddress();
   }
 
-  private static Size size(KeysSize size) {
-    return new Size(text(size.getName()), size.getKeys(), size.getBytes());
+  private static Size toSize(KeysSize size) {
+    return new Size(formatKey(size.getName()), size.getKeys(), size.getBytes());
   }
 
-  private static String text(ByteString key) {
+  private static String formatKey(ByteString key) {
     return key.isEmpty() ? "(no slash)" : SafeText.key(key);
   }
 }

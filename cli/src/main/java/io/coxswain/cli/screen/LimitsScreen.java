@@ -33,7 +33,7 @@ public final class LimitsScreen {
 
   private static String missingMemberWarnings(LimitsReport report, Style style) {
     return report.missing().stream()
-        .map(member -> style.wrapped("Limits not read: ", Tone.WARNING, member))
+        .map(member -> style.wrapText("Limits not read: ", Tone.WARNING, member))
         .collect(Collectors.joining());
   }
 
@@ -67,43 +67,43 @@ public final class LimitsScreen {
                 "REJECTED",
                 "WOULD REJECT"));
     tenants.stream()
-        .sorted(Comparator.comparingDouble(LimitsScreen::fullness).reversed())
+        .sorted(Comparator.comparingDouble(LimitsScreen::highestUsageRatio).reversed())
         .forEach(tenant ->
-            table.add(fullness(tenant) > NEARLY_FULL ? Tone.WARNING : Tone.PLAIN, cells(tenant)));
+            table.add(highestUsageRatio(tenant) > NEARLY_FULL ? Tone.WARNING : Tone.PLAIN, usageCells(tenant)));
     return table.renderToFit(style, List.of("HISTORY"));
   }
 
-  private static List<String> cells(Row tenant) {
+  private static List<String> usageCells(Row tenant) {
     LongFunction<String> size = bytes -> Units.bytes((double) bytes);
     boolean hasPrefixes = !tenant.prefixes().isEmpty();
     boolean hasUsers = !tenant.users().isEmpty();
-    long wouldReject = resources(tenant).mapToLong(Usage::wouldReject).sum();
+    long wouldReject = resourceUsages(tenant).mapToLong(Usage::wouldReject).sum();
     return List.of(
         tenant.name(),
         tenant.mode(),
-        hasPrefixes ? cell(tenant.bytes(), size) + (tenant.counting() ? " (counting)" : "") : "-",
+        hasPrefixes ? formatUsage(tenant.bytes(), size) + (tenant.counting() ? " (counting)" : "") : "-",
         hasPrefixes ? size.apply(tenant.historyBytes()) : "-",
-        hasPrefixes ? cell(tenant.keys(), Long::toString) : "-",
-        hasUsers ? cell(tenant.leases(), Long::toString) : "-",
-        hasUsers ? cell(tenant.watchers(), Long::toString) : "-",
-        String.valueOf(resources(tenant).mapToLong(Usage::rejected).sum()),
+        hasPrefixes ? formatUsage(tenant.keys(), Long::toString) : "-",
+        hasUsers ? formatUsage(tenant.leases(), Long::toString) : "-",
+        hasUsers ? formatUsage(tenant.watchers(), Long::toString) : "-",
+        String.valueOf(resourceUsages(tenant).mapToLong(Usage::rejected).sum()),
         wouldReject == 0 ? "" : String.valueOf(wouldReject));
   }
 
-  private static String cell(Usage usage, LongFunction<String> format) {
+  private static String formatUsage(Usage usage, LongFunction<String> format) {
     return format.apply(usage.used())
         + (usage.limit() == 0 ? "" : "/" + format.apply(usage.limit()));
   }
 
-  private static double fullness(Row tenant) {
-    return resources(tenant)
+  private static double highestUsageRatio(Row tenant) {
+    return resourceUsages(tenant)
         .filter(usage -> usage.limit() > 0)
         .mapToDouble(usage -> (double) usage.used() / usage.limit())
         .max()
         .orElse(0);
   }
 
-  private static Stream<Usage> resources(Row tenant) {
+  private static Stream<Usage> resourceUsages(Row tenant) {
     return Stream.of(
         tenant.bytes(), tenant.keys(), tenant.leases(), tenant.watchers(), tenant.keyMemory());
   }

@@ -94,7 +94,7 @@ final class MemberPicture {
       }
       table.add(
           links(from).allMatch(Link::connected) ? Tone.PLAIN : Tone.WARNING,
-          Stream.concat(Stream.of(from.name()), members.stream().map(to -> cell(from, to)))
+          Stream.concat(Stream.of(from.name()), members.stream().map(to -> formatRoundTrip(from, to)))
               .toList());
     }
     return "\n" + table.render(style);
@@ -105,15 +105,15 @@ final class MemberPicture {
         .flatMap(figures -> figures.links().stream());
   }
 
-  private static String cell(Member from, Member to) {
+  private static String formatRoundTrip(Member from, Member to) {
     return links(from)
         .filter(link -> link.to().equals(to.name()))
         .findFirst()
-        .map(MemberPicture::cell)
+        .map(MemberPicture::formatRoundTrip)
         .orElse(from.equals(to) ? "·" : "?");
   }
 
-  private static String cell(Link link) {
+  private static String formatRoundTrip(Link link) {
     if (!link.connected()) {
       return "down";
     }

@@ -25,8 +25,8 @@ public final class OverviewScreen {
       if (!row.reason().equals("Reconciled")) {
         messages
             .append('\n')
-            .append(style.wrapped("", tone(row), row.namespace() + "/" + row.name()))
-            .append(style.wrapped("  ", row.message()));
+            .append(style.wrapText("", tone(row), row.namespace() + "/" + row.name()))
+            .append(style.wrapText("  ", row.message()));
       }
     }
     return table.renderToFit(style, List.of("LEADER")) + messages;

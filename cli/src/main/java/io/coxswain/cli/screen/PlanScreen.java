@@ -11,12 +11,12 @@ public final class PlanScreen {
   public static String render(PlanReport report, Style style) {
     StringBuilder text = new StringBuilder();
     if (!report.changes().isEmpty()) {
-      text.append(style.wrapped("", Tone.HEADING, "The file changes " + report.cluster() + ":"));
-      report.changes().forEach(change -> text.append(style.wrapped("  ", change)));
+      text.append(style.wrapText("", Tone.HEADING, "The file changes " + report.cluster() + ":"));
+      report.changes().forEach(change -> text.append(style.wrapText("  ", change)));
       text.append('\n');
     }
     text.append(
-        style.wrapped(
+        style.wrapText(
             "",
             Tone.HEADING,
             report.stages().isEmpty()
@@ -29,7 +29,7 @@ public final class PlanScreen {
     if (!report.changes().isEmpty()) {
       text.append('\n')
           .append(
-              style.wrapped(
+              style.wrapText(
                   "",
                   "Changes to Services, policies, Secrets and the backup agent take effect"
                       + " immediately. This is a dry run; use kubectl apply to make the change."));
@@ -40,12 +40,12 @@ public final class PlanScreen {
   private static String renderStage(int number, Forecast.Stage stage, Style style) {
     String label = "%3d. ".formatted(number);
     if (stage.kind() == Forecast.Kind.BLOCKED) {
-      return style.wrapped(label, Tone.BAD, "blocked: " + stage.text());
+      return style.wrapText(label, Tone.BAD, "blocked: " + stage.text());
     }
-    return style.wrapped(label, stage.text())
+    return style.wrapText(label, stage.text())
         + (stage.members().isEmpty()
             ? ""
-            : style.wrapped("     order:   ", String.join(", ", stage.members())))
-        + (stage.gate().isEmpty() ? "" : style.wrapped("     when:    ", stage.gate()));
+            : style.wrapText("     order:   ", String.join(", ", stage.members())))
+        + (stage.gate().isEmpty() ? "" : style.wrapText("     when:    ", stage.gate()));
   }
 }

@@ -22,7 +22,7 @@ record Sparklines(Instant now, Duration window, int width, boolean unicode) {
   private static final Duration FRESH = Duration.ofSeconds(5);
 
   /// Creates charts with the shortest standard window that includes `oldest`, up to an hour.
-  static Sparklines since(Instant oldest, Instant now, int width, boolean unicode) {
+  static Sparklines withWindowCovering(Instant oldest, Instant now, int width, boolean unicode) {
     Duration window =
         WINDOW_MINUTES.stream()
             .map(Duration::ofMinutes)
@@ -37,13 +37,13 @@ record Sparklines(Instant now, Duration window, int width, boolean unicode) {
   }
 
   /// @param topMillis the value that gets the highest bar; the lowest bar starts at 0
-  String line(List<Point> points, double topMillis) {
+  String renderLine(List<Point> points, double topMillis) {
     double[] largest = new double[width];
     Arrays.fill(largest, -1);
     for (Point point : points) {
-      int first = (int) Math.floor(Math.min(column(point.from()), width - 1));
+      int first = (int) Math.floor(Math.min(columnAt(point.from()), width - 1));
       boolean newest = isCurrent(point) && point.to().equals(points.getLast().to());
-      int end = newest ? width : Math.max(first + 1, (int) Math.ceil(column(point.to())));
+      int end = newest ? width : Math.max(first + 1, (int) Math.ceil(columnAt(point.to())));
       for (int column = Math.max(0, first); column < Math.min(end, width); column++) {
         largest[column] = Math.max(largest[column], point.millis());
       }
@@ -57,22 +57,22 @@ record Sparklines(Instant now, Duration window, int width, boolean unicode) {
     return line.toString();
   }
 
-  private double column(String time) {
+  private double columnAt(String time) {
     return (double) Duration.between(now.minus(window), Instant.parse(time)).toMillis()
         * width
         / (double) window.toMillis();
   }
 
   /// Labels for the left edge, the middle and the right edge.
-  String axis() {
-    String left = ago(window);
-    String middle = ago(window.dividedBy(2));
+  String renderAxis() {
+    String left = formatAge(window);
+    String middle = formatAge(window.dividedBy(2));
     StringBuilder axis = new StringBuilder(left);
     axis.repeat(' ', Math.max(1, (width - middle.length()) / 2 - axis.length())).append(middle);
     return axis.repeat(' ', Math.max(1, width - "now".length() - axis.length())) + "now";
   }
 
-  private static String ago(Duration age) {
+  private static String formatAge(Duration age) {
     return "-" + (age.toSecondsPart() == 0 ? age.toMinutes() + "m" : age.toSeconds() + "s");
   }
 }

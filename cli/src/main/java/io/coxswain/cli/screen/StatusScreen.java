@@ -76,10 +76,10 @@ public final class StatusScreen {
     String causes =
         report.problems().stream()
             .filter(Problem::harmful)
-            .map(StatusScreen::name)
+            .map(StatusScreen::problemTitle)
             .collect(Collectors.joining(", "));
     if (causes.isEmpty() && Boolean.FALSE.equals(report.available())) {
-      causes = report.problems().stream().findFirst().map(StatusScreen::name).orElse("");
+      causes = report.problems().stream().findFirst().map(StatusScreen::problemTitle).orElse("");
     }
     String state =
         report.available() == null
@@ -88,8 +88,8 @@ public final class StatusScreen {
     Tone tone = Boolean.TRUE.equals(report.available()) ? Tone.WARNING : Tone.BAD;
     text.append(
         report.healthy()
-            ? style.wrapped("", Tone.GOOD, report.cluster() + " is healthy" + activitySuffix())
-            : style.wrapped(
+            ? style.wrapText("", Tone.GOOD, report.cluster() + " is healthy" + activitySuffix())
+            : style.wrapText(
                 "",
                 tone,
                 report.cluster() + " " + state + (causes.isEmpty() ? "" : ": " + causes)));
@@ -105,14 +105,14 @@ public final class StatusScreen {
         .orElse("");
   }
 
-  private static String name(Problem problem) {
+  private static String problemTitle(Problem problem) {
     return problem.culprit().isEmpty()
         ? problem.reason()
         : "%s (%s)".formatted(problem.reason(), problem.culprit());
   }
 
   private void appendLine(String label, Tone tone, String content) {
-    text.append(style.wrapped("%-14s".formatted(label), tone, content));
+    text.append(style.wrapText("%-14s".formatted(label), tone, content));
   }
 
   private void appendIdentity() {
@@ -259,20 +259,20 @@ public final class StatusScreen {
   private void appendProblem(Problem problem, boolean detailed) {
     text.append('\n');
     if (!detailed && !problem.harmful()) {
-      appendLine("Warning", Tone.WARNING, name(problem) + ": " + problem.evidence());
+      appendLine("Warning", Tone.WARNING, problemTitle(problem) + ": " + problem.evidence());
       return;
     }
     String heading =
-        name(problem)
+        problemTitle(problem)
             + (problem.harmful() ? "" : ", warning")
             + (problem.since() == null
                 ? ""
                 : ", for " + Units.formatDuration(problem.since(), report.at()));
-    text.append(style.wrapped("", problem.harmful() ? Tone.BAD : Tone.WARNING, heading));
-    text.append(style.wrapped("  evidence: ", problem.evidence()));
+    text.append(style.wrapText("", problem.harmful() ? Tone.BAD : Tone.WARNING, heading));
+    text.append(style.wrapText("  evidence: ", problem.evidence()));
     if (detailed && !problem.done().isEmpty()) {
-      text.append(style.wrapped("  action:   ", problem.done()));
+      text.append(style.wrapText("  action:   ", problem.done()));
     }
-    text.append(style.wrapped("  remedy:   ", problem.remedy()));
+    text.append(style.wrapText("  remedy:   ", problem.remedy()));
   }
 }

@@ -31,17 +31,17 @@ public record Style(boolean colour, boolean unicode, int columns) {
 
   /// Colours and sanitizes text. Keys, names and messages are untrusted, so each invisible
   /// character becomes one `?`, which keeps columns aligned.
-  String paint(Tone tone, String text) {
+  String colourize(Tone tone, String text) {
     String clean = UNSAFE.matcher(text).replaceAll("?");
     return colour && tone != Tone.PLAIN ? "\033[%sm%s\033[0m".formatted(tone.code, clean) : clean;
   }
 
-  String wrapped(String label, String text) {
-    return wrapped(label, Tone.PLAIN, text);
+  String wrapText(String label, String text) {
+    return wrapText(label, Tone.PLAIN, text);
   }
 
   /// Word-wraps text to the terminal's width, and indents continuation lines by the label's length.
-  String wrapped(String label, Tone tone, String text) {
+  String wrapText(String label, Tone tone, String text) {
     StringBuilder lines = new StringBuilder();
     String lead = label;
     String rest = SafeText.truncate(text, Terminal.MESSAGE_CHARS_MAX).replaceAll("\\R", " ");
@@ -51,7 +51,7 @@ public record Style(boolean colour, boolean unicode, int columns) {
       if (end <= 0) {
         end = rest.indexOf(' ', width) < 0 ? rest.length() : rest.indexOf(' ', width);
       }
-      lines.append(lead).append(paint(tone, rest.substring(0, end))).append('\n');
+      lines.append(lead).append(colourize(tone, rest.substring(0, end))).append('\n');
       rest = rest.substring(end).stripLeading();
       lead = " ".repeat(label.length());
     } while (!rest.isEmpty());

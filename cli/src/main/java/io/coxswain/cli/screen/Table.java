@@ -60,7 +60,7 @@ final class Table {
           line.append(cell).repeat(' ', widths[column] - cell.length() + 2);
         }
       }
-      text.append(style.paint(row.tone(), line.toString().stripTrailing())).append('\n');
+      text.append(style.colourize(row.tone(), line.toString().stripTrailing())).append('\n');
     }
     return text.toString();
   }

@@ -80,21 +80,21 @@ public record Terminal(
 
   /// Reports the result of an operation.
   public void printDone(String message) {
-    out.println("Done: " + printable(message));
+    out.println("Done: " + sanitize(message));
   }
 
   /// Reports why a command failed.
   public void printError(String message) {
-    err.println("error: " + printable(message));
+    err.println("error: " + sanitize(message));
   }
 
-  private static String printable(String message) {
+  private static String sanitize(String message) {
     return SafeText.document(SafeText.truncate(message, MESSAGE_CHARS_MAX));
   }
 
   /// Prints a progress message to stderr.
   public void printProgress(String line) {
-    err.print(style.wrapped("", line));
+    err.print(style.wrapText("", line));
     err.flush();
   }
 

@@ -45,7 +45,7 @@ final class TimingCharts {
                 .mapToInt(series -> label(series).length())
                 .reduce("heartbeat".length(), Math::max);
     int width = columns - labelWidth - FIGURES.formatted("", "").length();
-    this.charts = Sparklines.since(oldest, Instant.parse(report.at()), width, style.unicode());
+    this.charts = Sparklines.withWindowCovering(oldest, Instant.parse(report.at()), width, style.unicode());
   }
 
   /// Renders the charts, or returns an empty string if no member has measurements.
@@ -70,7 +70,7 @@ final class TimingCharts {
     List<Series> pairs = report.roundTrips();
     List<Series> slowest =
         pairs.stream()
-            .sorted(Comparator.comparingDouble(pair -> -largest(pair.points())))
+            .sorted(Comparator.comparingDouble(pair -> -maxMillis(pair.points())))
             .limit(PAIRS_MAX)
             .toList();
     appendGroup(
@@ -80,7 +80,7 @@ final class TimingCharts {
         pairs.stream().filter(slowest::contains).toList());
     appendGroup("LONGEST PAUSE", report.pauses());
     appendGroup("LONGEST FSYNC", report.fsyncs());
-    return text.repeat(' ', labelWidth).append(charts.axis()).append('\n').toString();
+    return text.repeat(' ', labelWidth).append(charts.renderAxis()).append('\n').toString();
   }
 
   private void appendTimeoutChart(String label, ToLongFunction<Timeouts> millis) {
@@ -91,7 +91,7 @@ final class TimingCharts {
       Epoch epoch = epochs.get(i);
       points.add(new Point(epoch.seenAt(), end, (double) millis.applyAsLong(epoch.timeouts())));
     }
-    appendRow(label, points, Math.max(1, largest(points)));
+    appendRow(label, points, Math.max(1, maxMillis(points)));
   }
 
   /// The charts of a group share their scale, so that the member that differs stands out.
@@ -100,14 +100,14 @@ final class TimingCharts {
       return;
     }
     double top =
-        group.stream().mapToDouble(one -> largest(one.points())).reduce(TOP_MILLIS_MIN, Math::max);
+        group.stream().mapToDouble(one -> maxMillis(one.points())).reduce(TOP_MILLIS_MIN, Math::max);
     appendHeading(title + ", from 0 to " + Units.millis(top), "");
     group.forEach(series -> appendRow(label(series), series.points(), top));
   }
 
   private void appendHeading(String title, String figures) {
-    String line = padded(title, labelWidth + charts.width()) + figures;
-    text.append(style.paint(Tone.HEADING, line.stripTrailing())).append('\n');
+    String line = padRight(title, labelWidth + charts.width()) + figures;
+    text.append(style.colourize(Tone.HEADING, line.stripTrailing())).append('\n');
   }
 
   private void appendRow(String label, List<Point> points, double topMillis) {
@@ -115,9 +115,9 @@ final class TimingCharts {
     String figures =
         FIGURES.formatted(
             current ? formatMillis(points.getLast().millis()) : "-",
-            points.isEmpty() ? "-" : formatMillis(largest(points)));
-    String line = padded(INDENT + label, labelWidth) + charts.line(points, topMillis) + figures;
-    text.append(style.paint(Tone.PLAIN, line)).append('\n');
+            points.isEmpty() ? "-" : formatMillis(maxMillis(points)));
+    String line = padRight(INDENT + label, labelWidth) + charts.renderLine(points, topMillis) + figures;
+    text.append(style.colourize(Tone.PLAIN, line)).append('\n');
   }
 
   private static String formatMillis(double millis) {
@@ -125,19 +125,19 @@ final class TimingCharts {
   }
 
   private String label(Series series) {
-    return series.members().stream().map(this::shortened).collect(Collectors.joining(" - "));
+    return series.members().stream().map(this::truncateName).collect(Collectors.joining(" - "));
   }
 
   /// Truncates a long name at the start, because pod names differ in their suffix.
-  private String shortened(String name) {
+  private String truncateName(String name) {
     return name.length() <= nameMax ? name : ".." + name.substring(name.length() - nameMax + 2);
   }
 
-  private static String padded(String text, int width) {
+  private static String padRight(String text, int width) {
     return text + " ".repeat(Math.max(0, width - text.length()));
   }
 
-  private static double largest(List<Point> points) {
+  private static double maxMillis(List<Point> points) {
     return points.stream().mapToDouble(Point::millis).max().orElse(0);
   }
 }

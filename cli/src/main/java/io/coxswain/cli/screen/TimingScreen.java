@@ -36,7 +36,7 @@ public final class TimingScreen {
 
   private void appendSummary() {
     text.append(
-        style.wrapped(
+        style.wrapText(
             "",
             Tone.HEADING,
             "%s: %s, %s"
@@ -67,7 +67,7 @@ public final class TimingScreen {
   private void appendChanges(int changesMax) {
     List<Epoch> epochs = report.epochs();
     int first = Math.max(0, epochs.size() - changesMax);
-    text.append(style.wrapped("", Tone.HEADING, "CHANGES, as heartbeat/election in ms"));
+    text.append(style.wrapText("", Tone.HEADING, "CHANGES, as heartbeat/election in ms"));
     if (first > 0) {
       appendLine("earlier", Tone.PLAIN, "Run without --watch to list all changes.");
     }
@@ -91,7 +91,7 @@ public final class TimingScreen {
   }
 
   private void appendLine(String label, Tone tone, String content) {
-    text.append(style.wrapped("%-14s".formatted(label), tone, content));
+    text.append(style.wrapText("%-14s".formatted(label), tone, content));
   }
 
   private static String describe(Timeouts timeouts) {

@@ -32,7 +32,7 @@ public final class TopScreen {
         + sizes
         + LimitsScreen.renderSection(report.limits(), style)
         + report.missing().stream()
-            .map(member -> style.wrapped("Not sampled: ", Tone.WARNING, member))
+            .map(member -> style.wrapText("Not sampled: ", Tone.WARNING, member))
             .collect(Collectors.joining());
   }
 

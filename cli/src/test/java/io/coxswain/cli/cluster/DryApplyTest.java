@@ -15,7 +15,7 @@ class DryApplyTest {
   void onlyWhatWasAppliedBeforeIsRemoved() {
     ObjectNode applied = cluster("{tls: {}, storage: {size: 1Gi, storageClassName: fast}}");
 
-    ObjectNode patch = DryApply.patch(applied, cluster("{storage: {size: 2Gi}}"));
+    ObjectNode patch = DryApply.buildMergePatch(applied, cluster("{storage: {size: 2Gi}}"));
 
     assertThat(patch)
         .isEqualTo(cluster("{tls: null, storage: {size: 2Gi, storageClassName: null}}"));

@@ -34,7 +34,7 @@ class RedactionTest {
   @Test
   void aPasswordInAUrlGoes() {
     assertThat(
-            Redaction.withoutUrlLogins(
+            Redaction.redactUrlCredentials(
                 "--endpoints=https://root:hu@sh@a:2379/,http://b:2379/x@y me@example.com"))
         .isEqualTo("--endpoints=https://(redacted)@a:2379/,http://b:2379/x@y me@example.com");
   }
@@ -42,16 +42,16 @@ class RedactionTest {
   @Test
   void aClusterThatIsNamedLikeItsNamespaceGetsOnlyItsOwnLogLines() {
     String json = "{\"msg\":\"scaling\",\"namespace\":\"%s\",\"storecluster\":\"%s\"}";
-    assertThat(Redaction.isAbout(json.formatted("db", "db"), "db", "db")).isTrue();
-    assertThat(Redaction.isAbout(json.formatted("team", "db"), "db", "db")).isFalse();
-    assertThat(Redaction.isAbout(json.formatted("db", "other"), "db", "db")).isFalse();
-    assertThat(Redaction.isAbout("INFO Reconciler db/db: scaling", "db", "db")).isTrue();
-    assertThat(Redaction.isAbout("INFO Reconciler team-db/db: scaling", "db", "db")).isFalse();
+    assertThat(Redaction.isLogLineAboutCluster(json.formatted("db", "db"), "db", "db")).isTrue();
+    assertThat(Redaction.isLogLineAboutCluster(json.formatted("team", "db"), "db", "db")).isFalse();
+    assertThat(Redaction.isLogLineAboutCluster(json.formatted("db", "other"), "db", "db")).isFalse();
+    assertThat(Redaction.isLogLineAboutCluster("INFO Reconciler db/db: scaling", "db", "db")).isTrue();
+    assertThat(Redaction.isLogLineAboutCluster("INFO Reconciler team-db/db: scaling", "db", "db")).isFalse();
   }
 
   @Test
   void aFileInABundleHasNoControlCharactersOrEndlessLines() {
-    assertThat(Bundle.printable("a\033\n" + "b".repeat(100_000) + "\n\tc\n"))
+    assertThat(Bundle.sanitizeLines("a\033\n" + "b".repeat(100_000) + "\n\tc\n"))
         .startsWith("a\\u001b\nb")
         .endsWith("b...\n\tc\n")
         .hasSizeLessThan(41_000);

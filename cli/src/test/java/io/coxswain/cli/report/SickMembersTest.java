@@ -176,9 +176,9 @@ class SickMembersTest {
     Supplier<List<Reply<DescribeResponse>>> describe =
         () -> members.stream().map(this::reply).toList();
 
-    assertThat(StallCheck.isReported(StallCheck.confirmed(describe, _ -> {}))).isTrue();
+    assertThat(StallCheck.isStallReported(StallCheck.describeAndRecheckStall(describe, _ -> {}))).isTrue();
     assertThat(
-            StallCheck.isReported(StallCheck.confirmed(describe, _ -> health.setLeaderWorks(true))))
+            StallCheck.isStallReported(StallCheck.describeAndRecheckStall(describe, _ -> health.setLeaderWorks(true))))
         .isFalse();
   }
 }

@@ -19,20 +19,20 @@ public final class Encryption {
   private Encryption() {}
 
   /// The transport that the spec asks for.
-  public static Transport requested(ClusterView view) {
+  public static Transport specTransport(ClusterView view) {
     return Optional.ofNullable(view.spec().tls())
         .map(tls -> tls.plaintextAllowed() ? Transport.BOTH : Transport.TLS)
         .orElse(Transport.PLAINTEXT);
   }
 
   /// The transport in the StatefulSet's pod template; empty if there is no StatefulSet.
-  public static Optional<Transport> template(ClusterView view) {
+  public static Optional<Transport> templateTransport(ClusterView view) {
     return view.statefulSet().map(StatefulSetView::template).map(TemplateMark::transport);
   }
 
   /// The transport for the next pod.
-  public static Transport wanted(ClusterView view) {
-    Transport requested = requested(view);
+  public static Transport nextPodTransport(ClusterView view) {
+    Transport requested = specTransport(view);
     if (Sites.isMultiSite(view)) {
       return requested;
     }
@@ -42,7 +42,7 @@ public final class Encryption {
     }
     if (requested.acceptsTls() && !view.secrets().keySet().containsAll(view.names().secrets())) {
       // Keep the current transport until the certificates are issued.
-      return template(view).orElse(requested);
+      return templateTransport(view).orElse(requested);
     }
     if (requested == Transport.BOTH || (requested == Transport.PLAINTEXT && !hasTls(view))) {
       return requested;
@@ -50,11 +50,11 @@ public final class Encryption {
     return view.membership()
         .map(
             list -> allPeerUrlsMatch(list, requested == Transport.TLS) ? requested : Transport.BOTH)
-        .or(() -> template(view))
+        .or(() -> templateTransport(view))
         // Members that accepted plaintext may have either http or https peer URLs.
         .orElseGet(() ->
             requested == Transport.TLS
-                    && recorded(view).filter(Transport::acceptsPlaintext).isPresent()
+                    && recordedTransport(view).filter(Transport::acceptsPlaintext).isPresent()
                 ? Transport.BOTH
                 : requested);
   }
@@ -62,7 +62,7 @@ public final class Encryption {
   /// The transport that the members last ran with, as recorded on their PVCs; empty if no PVC
   /// records one. The PVC with the lowest ordinal decides, because a higher one may be the retained
   /// PVC of a member that was removed long ago.
-  public static Optional<Transport> recorded(ClusterView view) {
+  public static Optional<Transport> recordedTransport(ClusterView view) {
     return view.volumes().values().stream()
         .sorted(Comparator.comparing(volume -> view.names().ordinal(volume.pod()).orElseThrow()))
         .flatMap(volume -> volume.transport().stream())
@@ -73,13 +73,13 @@ public final class Encryption {
   /// because it does not imply that local members have certificates.
   private static boolean hasTls(ClusterView view) {
     return Stream.concat(
-            template(view).stream(),
+            templateTransport(view).stream(),
             view.pods().values().stream().map(pod -> pod.template().transport()))
         .anyMatch(Transport::acceptsTls);
   }
 
   private static boolean initialMembersUseTls(ClusterView view) {
-    return view.genesis().map(GenesisView::tls).orElseGet(() -> requested(view).acceptsTls());
+    return view.genesis().map(GenesisView::tls).orElseGet(() -> specTransport(view).acceptsTls());
   }
 
   private static boolean allPeerUrlsMatch(MemberReport.Membership list, boolean tls) {
@@ -119,7 +119,7 @@ public final class Encryption {
   /// Whether a joining member gets an https peer URL. It does if the pod template accepts only TLS,
   /// or if the spec enables TLS and all member pods accept it.
   private static boolean newMemberUsesTls(ClusterView view, String pod) {
-    return switch (template(view).orElseGet(() -> wanted(view))) {
+    return switch (templateTransport(view).orElseGet(() -> nextPodTransport(view))) {
       case PLAINTEXT -> false;
       case TLS -> true;
       case BOTH ->

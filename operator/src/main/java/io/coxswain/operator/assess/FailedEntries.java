@@ -15,7 +15,7 @@ public final class FailedEntries {
 
   /// The failed entry named in the termination messages of unready members. If they differ, this is
   /// the highest index, because some member got past the lower ones.
-  public static Optional<FailedEntry> reported(ClusterView view) {
+  public static Optional<FailedEntry> findReported(ClusterView view) {
     return view.pods().values().stream()
         .filter(pod -> !pod.ready())
         .flatMap(pod -> pod.lastError().stream())

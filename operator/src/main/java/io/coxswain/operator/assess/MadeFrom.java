@@ -21,7 +21,7 @@ public final class MadeFrom {
             Arrays.asList(spec.version(), spec.image(), spec.pod(), spec.storage()));
     // Added only if TLS is set, so that fingerprints from operators without TLS support stay valid.
     Optional.ofNullable(spec.tls()).map(TlsSpec::plaintextAllowed).ifPresent(fields::add);
-    fields.addAll(StoreFlags.requested(spec));
+    fields.addAll(StoreFlags.fromSpec(spec));
     return Fingerprint.of(fields);
   }
 

@@ -31,10 +31,10 @@ public record PlaintextExposure(String type, boolean unrestricted) {
   private static boolean isInternal(ClientServiceSpec service) {
     return Stream.ofNullable(service.annotations())
         .flatMap(annotations -> annotations.entrySet().stream())
-        .anyMatch(PlaintextExposure::restricts);
+        .anyMatch(PlaintextExposure::restrictsAccess);
   }
 
-  private static boolean restricts(Map.Entry<String, String> annotation) {
+  private static boolean restrictsAccess(Map.Entry<String, String> annotation) {
     String key = annotation.getKey();
     String value = annotation.getValue().toLowerCase(Locale.ROOT);
     return value.equals("internal")

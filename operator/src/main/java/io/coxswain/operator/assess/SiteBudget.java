@@ -22,9 +22,9 @@ public final class SiteBudget {
   public static int minAvailable(ClusterView view) {
     return Health.of(view)
         .filter(
-            _ -> Sites.hasOpenTurn(view) || (opensBetweenTurns(view) && Sites.turn(view).isEmpty()))
-        .map(health -> Math.max(whileOpen(view, health), ConnectedQuorum.minAvailable(view)))
-        .orElseGet(() -> whileClosed(view));
+            _ -> Sites.hasOpenTurn(view) || (opensBetweenTurns(view) && Sites.currentTurn(view).isEmpty()))
+        .map(health -> Math.max(minAvailableWhileOpen(view, health), ConnectedQuorum.minAvailable(view)))
+        .orElseGet(() -> minAvailableWhileClosed(view));
   }
 
   /// Whether Kubernetes enforces [#minAvailable].
@@ -46,14 +46,14 @@ public final class SiteBudget {
         .isPresent();
   }
 
-  private static int whileClosed(ClusterView view) {
+  private static int minAvailableWhileClosed(ClusterView view) {
     return Math.max(
         view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 
   /// Allows one voter of this site to be down, if the healthy voters of all sites form a quorum
   /// without it.
-  private static int whileOpen(ClusterView view, Health health) {
+  private static int minAvailableWhileOpen(ClusterView view, Health health) {
     Map<String, MemberReport.Listed> local = view.membersByPod();
     // A caught-up learner counts as a voter, because it is about to be promoted.
     Set<MemberId> voters = new HashSet<>(health.voters());
@@ -71,7 +71,7 @@ public final class SiteBudget {
         voter -> health.healthy().contains(voter) && leaving.equals(Optional.of(voter.toString())));
     long here =
         local.values().stream().map(MemberReport.Listed::memberId).filter(voters::contains).count();
-    long healthyElsewhere = health.healthyElsewhere(view);
+    long healthyElsewhere = health.healthyNonLocalCount(view);
     // Kubernetes counts a leaving or disconnected member until its readiness probe fails.
     long miscounted =
         view.pods().keySet().stream()

@@ -8,7 +8,7 @@ public final class SiteConflicts {
   private SiteConflicts() {}
 
   /// A message if another StoreCluster has registered this site's name or has the same pod names.
-  public static Optional<String> nameTaken(ClusterView view) {
+  public static Optional<String> describeNameConflict(ClusterView view) {
     String name = Sites.name(view);
     return view.sites()
         .record()
@@ -24,14 +24,14 @@ public final class SiteConflicts {
                     record
                         .site(name)
                         .filter(site -> !site.getUid().equals(view.uid()) && !hasData(view))
-                        .filter(site -> !site.getGivenUp() || isListed(view, name))
+                        .filter(site -> !site.getGivenUp() || hasListedMembers(view, name))
                         .map(_ ->
                             "another StoreCluster has registered as site %s; choose another site name, or, if that one is permanently gone, create a StoreTask with giveUpSite in another site"
                                 .formatted(name))));
   }
 
   /// A message if the other sites have abandoned this one with `giveUpSite`.
-  public static Optional<String> givenUp(ClusterView view) {
+  public static Optional<String> describeGivenUpSite(ClusterView view) {
     return view.sites()
         .record()
         .flatMap(record -> record.site(Sites.name(view)))
@@ -47,7 +47,7 @@ public final class SiteConflicts {
     return view.volumes().values().stream().anyMatch(volume -> volume.memberId().isPresent());
   }
 
-  private static boolean isListed(ClusterView view, String site) {
+  private static boolean hasListedMembers(ClusterView view, String site) {
     return view.sites().answers().values().stream()
         .flatMap(answer -> answer.response().stream())
         .flatMap(report -> report.membership().members().stream())

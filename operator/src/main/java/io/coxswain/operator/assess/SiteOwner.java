@@ -30,7 +30,7 @@ public final class SiteOwner {
 
   /// Whether this site is the owner. Also true for a cluster without sites, and for the first site
   /// before it has registered.
-  public static boolean isHere(ClusterView view) {
+  public static boolean isThisSite(ClusterView view) {
     return name(view).map(Sites.name(view)::equals).orElseGet(() -> !view.spec().joinsSites());
   }
 
@@ -41,17 +41,17 @@ public final class SiteOwner {
   }
 
   /// The settings that another site has published as the owner.
-  static Optional<OwnerSettings> inherited(ClusterView view) {
+  static Optional<OwnerSettings> inheritedSettings(ClusterView view) {
     return view.sites()
         .record()
         .map(SiteRecord::content)
-        .filter(content -> content.hasSettings() && !isHere(view))
+        .filter(content -> content.hasSettings() && !isThisSite(view))
         .map(Coordination::getSettings);
   }
 
   /// Returns a copy of the sites' shared record with the owner settings taken from this site's
   /// spec.
-  public static SiteRecord publish(ClusterView view, SiteRecord record) {
+  public static SiteRecord withLocalSettings(ClusterView view, SiteRecord record) {
     return record.with(
         record.content().getSettings().toBuilder()
             .setQuotaBytes(WantedSpace.quotaBytes(view))
@@ -69,7 +69,7 @@ public final class SiteOwner {
   /// The fields that would change if this site became the owner.
   public static List<String> differingFields(ClusterView view) {
     Map<String, String> own = fingerprints(view.spec());
-    return inherited(view).map(OwnerSettings::getFingerprintsMap).stream()
+    return inheritedSettings(view).map(OwnerSettings::getFingerprintsMap).stream()
         .flatMap(owners ->
             Stream.concat(own.keySet().stream(), owners.keySet().stream())
                 .filter(field -> !Objects.equals(own.get(field), owners.get(field))))

@@ -43,13 +43,13 @@ public final class Sites {
     return view.membership()
         .map(list ->
             list.members().stream()
-                .map(member -> entry(view, member))
+                .map(member -> toStatusEntry(view, member))
                 .sorted(Comparator.comparing(SitesStatus.Member::name))
                 .toList())
         .orElseGet(() -> SiteUrls.recordedMembers(view));
   }
 
-  private static SitesStatus.Member entry(ClusterView view, MemberReport.Listed member) {
+  private static SitesStatus.Member toStatusEntry(ClusterView view, MemberReport.Listed member) {
     Optional<String> pod = view.podOf(member);
     String site = pod.isPresent() ? name(view) : member.site().getName();
     return new SitesStatus.Member(
@@ -87,7 +87,7 @@ public final class Sites {
   /// The listed members that belong neither to this StoreCluster nor to another site. With
   /// `spec.site`, learners are excluded, because a new learner has not published its site yet.
   public static List<MemberReport.Listed> unmanagedMembers(ClusterView view) {
-    return view.membersElsewhere().stream()
+    return view.nonLocalMembers().stream()
         .filter(member ->
             view.site().isEmpty() || (member.site().getName().isEmpty() && !member.learner()))
         .toList();
@@ -104,7 +104,7 @@ public final class Sites {
 
   /// The turn in progress, which is one site's permission to stop a voter. A turn held by a site
   /// without members is ignored.
-  public static Optional<Turn> turn(ClusterView view) {
+  public static Optional<Turn> currentTurn(ClusterView view) {
     return confirmedRecord(view)
         .map(record -> record.content().getTurn())
         .filter(turn -> turn.getState() != Turn.State.ENDED && hasMembers(view, turn.getSite()));
@@ -112,7 +112,7 @@ public final class Sites {
 
   /// Whether this site may stop a voter.
   public static boolean hasOpenTurn(ClusterView view) {
-    return turn(view)
+    return currentTurn(view)
         .filter(turn -> turn.getSite().equals(name(view)) && turn.getState() == Turn.State.OPEN)
         .isPresent();
   }

@@ -45,7 +45,7 @@ public final class WantedSpace {
         quotaBytes(
             view,
             volumes(view).stream().mapToLong(VolumeView::capacityBytes).reduce(wanted, Math::min));
-    long inForce = largest(view, space -> space.settings().quotaBytes());
+    long inForce = maxAcrossMembers(view, space -> space.settings().quotaBytes());
     // Only an explicit quota or a too small `spec.storage.size` may force the quota below the data
     // size.
     long ceiling = Math.min(explicitQuota(view).orElse(Long.MAX_VALUE), wanted / 2);
@@ -65,12 +65,12 @@ public final class WantedSpace {
   }
 
   private static long plannedVolumeBytes(ClusterView view) {
-    return isTooSmall(view) ? Long.MAX_VALUE : volumeBytes(view);
+    return isSpecSizeTooSmall(view) ? Long.MAX_VALUE : volumeBytes(view);
   }
 
   /// Whether the spec shrinks the volumes so far that the data would nearly fill the resulting
   /// quota.
-  public static boolean isTooSmall(ClusterView view) {
+  public static boolean isSpecSizeTooSmall(ClusterView view) {
     long wanted = volumeBytes(view);
     return volumes(view).stream()
             .anyMatch(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
@@ -78,10 +78,10 @@ public final class WantedSpace {
   }
 
   private static boolean isNearlyFull(ClusterView view, long quota) {
-    return largest(view, MemberReport.Space::usedBytes) > quota / 100 * FULL_FROM_PERCENT;
+    return maxAcrossMembers(view, MemberReport.Space::usedBytes) > quota / 100 * FULL_FROM_PERCENT;
   }
 
-  private static long largest(ClusterView view, ToLongFunction<MemberReport.Space> figure) {
+  private static long maxAcrossMembers(ClusterView view, ToLongFunction<MemberReport.Space> figure) {
     return view.answers().values().stream()
         .flatMap(answer -> answer.response().flatMap(MemberReport::space).stream())
         .mapToLong(figure)
@@ -110,7 +110,7 @@ public final class WantedSpace {
   }
 
   private static Optional<Long> explicitQuota(ClusterView view) {
-    return SiteOwner.inherited(view).map(OwnerSettings::getQuotaBytes).or(() -> specQuota(view));
+    return SiteOwner.inheritedSettings(view).map(OwnerSettings::getQuotaBytes).or(() -> specQuota(view));
   }
 
   private static Optional<Long> specQuota(ClusterView view) {
@@ -119,7 +119,7 @@ public final class WantedSpace {
 
   /// How long old revisions are kept. Zero disables automatic compaction.
   public static Duration retention(ClusterView view) {
-    Optional<OwnerSettings> inherited = SiteOwner.inherited(view);
+    Optional<OwnerSettings> inherited = SiteOwner.inheritedSettings(view);
     if (inherited.isPresent()) {
       return Duration.ofMillis(inherited.get().getRetentionMillis());
     }

@@ -13,7 +13,7 @@ public final class AuxiliaryAccess {
   /// Whether auxiliary pods connect with TLS, for which they mount the operator's client
   /// certificate.
   public static boolean usesTls(ClusterView view) {
-    return Encryption.wanted(view).acceptsTls()
+    return Encryption.nextPodTransport(view).acceptsTls()
         && view.pods().values().stream()
             .allMatch(member -> member.template().transport().acceptsTls());
   }

@@ -43,7 +43,7 @@ public final class BackupSchedule {
   /// The schedule in the agent's Deployment, if it is valid. An earlier release may have deployed
   /// an invalid one.
   private static Optional<String> deployedSchedule(ClusterView view) {
-    ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
+    ObjectView.Key agent = AuxiliaryPod.BACKUP.deploymentKey(view.names());
     return view.objects().stream()
         .filter(object -> object.key().equals(agent))
         .flatMap(object -> object.arguments().stream())

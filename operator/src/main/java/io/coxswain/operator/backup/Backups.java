@@ -25,23 +25,23 @@ public final class Backups {
     if (view.spec().hibernates()) {
       return Optional.of("backups are suspended while the cluster is hibernated");
     }
-    if (!SiteOwner.isHere(view)) {
+    if (!SiteOwner.isThisSite(view)) {
       return Optional.of("only %s takes backups".formatted(SiteOwner.describe(view)));
     }
     if (Imports.isImporting(view)) {
       return Optional.of("backups start after the switchover from etcd");
     }
-    boolean replaced = view.pods().isEmpty() && Restores.running(view).isPresent();
+    boolean replaced = view.pods().isEmpty() && Restores.runningRestore(view).isPresent();
     return view.status().clusterId() == null
             || replaced
-            || Restores.awaitingActivation(view).isPresent()
+            || Restores.restoreAwaitingActivation(view).isPresent()
         ? Optional.of("backups start when the cluster is available")
         : Optional.empty();
   }
 
   /// A fingerprint of the agent's configuration, which distinguishes the current agent from one
   /// that is being replaced.
-  public static String revision(ClusterView view) {
+  public static String configFingerprint(ClusterView view) {
     return Fingerprint.of(
         Arrays.asList(BackupSchedule.effectiveSpec(view).orElse(null), view.status().clusterId()));
   }
@@ -54,7 +54,7 @@ public final class Backups {
         .filter(found ->
             !view.specProblems().isEmpty()
                 || view.specFields().anyPruned()
-                || found.pod().template().revision().equals(revision(view)));
+                || found.pod().template().revision().equals(configFingerprint(view)));
   }
 
   /// The agent's report, or empty if it does not respond.
@@ -65,7 +65,7 @@ public final class Backups {
   /// Computes `status.backup`. It is null only once the agent has been deleted, because a non-null
   /// status tells the operator to keep observing the agent.
   public static @Nullable BackupStatus status(ClusterView view) {
-    ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
+    ObjectView.Key agent = AuxiliaryPod.BACKUP.deploymentKey(view.names());
     if (view.spec().backup() == null
         && !view.unreadable().containsKey(agent)
         && view.objects().stream()

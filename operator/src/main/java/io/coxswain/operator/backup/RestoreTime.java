@@ -32,7 +32,7 @@ public final class RestoreTime {
 
   /// An error message if the requested time precedes the cluster's oldest backup. An empty result
   /// does not prove that the backups cover the time: only the restore pod can tell.
-  public static Optional<String> beforeOldestBackup(ClusterView view, RestoreSpec spec) {
+  public static Optional<String> checkNotBeforeOldestBackup(ClusterView view, RestoreSpec spec) {
     Optional<Instant> oldest =
         Backups.report(view)
             .filter(report -> spec.from() == null && report.getListed())

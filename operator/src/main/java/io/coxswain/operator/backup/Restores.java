@@ -23,18 +23,18 @@ public final class Restores {
 
   private Restores() {}
 
-  public static Optional<RestoreStatus> running(ClusterView view) {
-    return inPhase(view, Phase.RUNNING);
+  public static Optional<RestoreStatus> runningRestore(ClusterView view) {
+    return restoreInPhase(view, Phase.RUNNING);
   }
 
-  private static Optional<RestoreStatus> inPhase(ClusterView view, Phase phase) {
+  private static Optional<RestoreStatus> restoreInPhase(ClusterView view, Phase phase) {
     return Optional.ofNullable(view.status().restore()).filter(restore -> restore.phase() == phase);
   }
 
   /// The successfully staged restore that the first member must start from. It is empty once the
   /// restored cluster has been seen serving.
-  public static Optional<RestoreStatus> awaitingActivation(ClusterView view) {
-    return inPhase(view, Phase.SUCCEEDED)
+  public static Optional<RestoreStatus> restoreAwaitingActivation(ClusterView view) {
+    return restoreInPhase(view, Phase.SUCCEEDED)
         .filter(restore ->
             !view.bootstrapped()
                 || view.status()
@@ -45,7 +45,7 @@ public final class Restores {
 
   /// Whether this recovery was started by the last restore, and not by quorum loss.
   public static boolean isRestoreRecovery(ClusterView view, RecoveryStatus recovery) {
-    return inPhase(view, Phase.SUCCEEDED)
+    return restoreInPhase(view, Phase.SUCCEEDED)
         .filter(restore -> restore.startedAt().equals(recovery.startedAt()))
         .isPresent();
   }
@@ -58,7 +58,7 @@ public final class Restores {
         spec.bringsData()
             && !view.hasFormed()
             && view.pods().values().stream().noneMatch(PodView::ready)
-            && inPhase(view, Phase.SUCCEEDED).isEmpty();
+            && restoreInPhase(view, Phase.SUCCEEDED).isEmpty();
     return waits
         ? Optional.of(
             id(
@@ -109,7 +109,7 @@ public final class Restores {
   }
 
   /// The first member's PVC; empty if there is none.
-  public static Optional<VolumeView> volume(ClusterView view) {
+  public static Optional<VolumeView> firstMemberVolume(ClusterView view) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(view.names().pod(0))));
   }
 

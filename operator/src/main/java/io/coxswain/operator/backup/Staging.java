@@ -38,13 +38,13 @@ public final class Staging {
 
   /// Whether the first member's PVC is bound and not terminating.
   public static boolean hasVolume(ClusterView view) {
-    return Restores.volume(view).filter(volume -> volume.bound() && !volume.deleting()).isPresent();
+    return Restores.firstMemberVolume(view).filter(volume -> volume.bound() && !volume.deleting()).isPresent();
   }
 
   /// The pod of the restore with this ID, unless it is missing or terminating.
   public static Optional<AuxiliaryPodView> pod(ClusterView view, String id) {
     return view.helpers()
-        .of(AuxiliaryPod.RESTORE)
+        .podsOfKind(AuxiliaryPod.RESTORE)
         .filter(found -> found.pod().name().equals(Restores.podName(view, id)))
         .filter(found -> !found.pod().deleting())
         .findFirst();

@@ -60,11 +60,11 @@ public final class Standbys {
   public static boolean checksRemote(ClusterView view) {
     boolean older =
         Optional.ofNullable(view.status().version())
-                .map(WantedVersion::inImage)
+                .map(WantedVersion::imageVersion)
                 .flatMap(Release::parse)
                 .filter(release -> release.lacksFeatureLevel(CHECKED_LEVEL))
                 .isPresent()
-            || FeatureLevels.supported(view).filter(level -> level < CHECKED_LEVEL).isPresent();
+            || FeatureLevels.supportedLevel(view).filter(level -> level < CHECKED_LEVEL).isPresent();
     return !older || report(view).filter(ReplicatorReport::hasTakeover).isPresent();
   }
 

@@ -37,7 +37,7 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
       Duration trustDelay,
       Instant now) {
     KeyedCertificate signer =
-        own.flatMap(SecretView::keyed)
+        own.flatMap(SecretView::keyedCertificate)
             .filter(present -> !isDueForRenewal(present.certificate(), now))
             .orElseGet(() ->
                 // The timestamp gives successive CAs distinct names. X.509 limits a CN to 64
@@ -52,15 +52,15 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
                 Stream.of(signer.certificate()),
                 keepPrevious
                     ? own.map(List::of).orElse(trustingSecrets).stream()
-                        .flatMap(secret -> secret.trusted().stream())
+                        .flatMap(secret -> secret.trustedCas().stream())
                         .filter(one -> own.isPresent() || hasName(name, one))
                     : Stream.empty())
             .filter(one -> one.getNotAfter().toInstant().isAfter(now))
             .distinct()
             .toList();
     SecretView content =
-        own.filter(present -> present.keyed().equals(Optional.of(signer)))
-            .filter(present -> present.trusted().equals(trusted))
+        own.filter(present -> present.keyedCertificate().equals(Optional.of(signer)))
+            .filter(present -> present.trustedCas().equals(trusted))
             .orElseGet(() ->
                 new SecretView(signer.certificatePem(), signer.keyPem(), Chains.pem(trusted)));
     return new Authority(signer, trusted, content);

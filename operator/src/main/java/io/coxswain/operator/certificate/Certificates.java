@@ -82,7 +82,7 @@ public final class Certificates {
   /// until the members stop accepting TLS.
   private static boolean areNeeded(ClusterView view) {
     return view.spec().tls() != null
-        || (!view.secrets().isEmpty() && Encryption.wanted(view).acceptsTls());
+        || (!view.secrets().isEmpty() && Encryption.nextPodTransport(view).acceptsTls());
   }
 
   /// Whether a required Secret is unreadable or not owned by the cluster, which makes the others
@@ -157,22 +157,22 @@ public final class Certificates {
   private Optional<MemberCertificate> advanceRollover(Plane plane, Optional<SecretView> wanted) {
     ClusterNames names = view.names();
     List<X509Certificate> published =
-        trustedBy(plane == Plane.SERVER ? names.clientSecret() : names.peerSecret());
+        casTrustedBy(plane == Plane.SERVER ? names.clientSecret() : names.peerSecret());
     return existingSecret(plane.mountedSecret(names))
-        .filter(existing -> existing.keyed().isPresent())
+        .filter(existing -> existing.keyedCertificate().isPresent())
         .map(existing ->
             Rollover.fromSecret(existing)
-                .orElseGet(() -> Rollover.settled(existing, memberCa.trusted())))
+                .orElseGet(() -> Rollover.withoutRotation(existing, memberCa.trusted())))
         .map(state ->
             wanted
                 .map(next -> state.advanceTo(next, published, trustDelay, view.now()))
                 .orElse(state))
-        .or(() -> wanted.map(first -> Rollover.settled(first, first.trusted())))
+        .or(() -> wanted.map(first -> Rollover.withoutRotation(first, first.trustedCas())))
         .map(state ->
             new MemberCertificate(state.presented(), Chains.pem(state.trusted()), state.entries()));
   }
 
-  private List<X509Certificate> trustedBy(String secret) {
+  private List<X509Certificate> casTrustedBy(String secret) {
     return existingSecret(secret).map(SiteTrust::localCas).orElse(List.of());
   }
 
@@ -183,7 +183,7 @@ public final class Certificates {
     List<X509Certificate> more =
         ProvidedCertificates.clientCas(view)
             .orElseGet(() ->
-                trustedBy(names.serverSecret()).stream()
+                casTrustedBy(names.serverSecret()).stream()
                     .filter(one -> !Authority.hasName(names.clientCaSecret(), one))
                     .toList());
     return clientCa.bundle() + Chains.pem(more);
@@ -230,7 +230,7 @@ public final class Certificates {
   private SecretView keepOrIssue(String secret, Authority signer, CertificateTemplate template) {
     return existingSecret(secret)
         .filter(existing ->
-            existing.keyed().filter(keyed -> canKeep(keyed, signer, template)).isPresent())
+            existing.keyedCertificate().filter(keyed -> canKeep(keyed, signer, template)).isPresent())
         .orElseGet(() -> {
           KeyedCertificate issued = Issuer.issue(signer.signer(), template);
           return new SecretView(issued.certificatePem(), issued.keyPem(), signer.bundle());
@@ -278,7 +278,7 @@ public final class Certificates {
     return plane
         .source(view.spec())
         .map(_ -> view.secrets().get(plane.mountedSecret(view.names())))
-        .flatMap(SecretView::keyed)
+        .flatMap(SecretView::keyedCertificate)
         .filter(
             presented -> !view.now().isBefore(Authority.renewalDeadline(presented.certificate())))
         .isPresent();
@@ -296,7 +296,7 @@ public final class Certificates {
   /// The earliest expiry of the certificates in use, or empty if there are none.
   public static Optional<Instant> earliestExpiry(ClusterView view) {
     return view.secrets().values().stream()
-        .flatMap(secret -> secret.keyed().stream())
+        .flatMap(secret -> secret.keyedCertificate().stream())
         .map(keyed -> keyed.certificate().getNotAfter().toInstant())
         .min(Comparator.naturalOrder());
   }
@@ -313,7 +313,7 @@ public final class Certificates {
     boolean paused = view.spec().changesStopped();
     return view.secrets().entrySet().stream()
         .filter(secret -> !isForeign(view, secret.getKey()))
-        .flatMap(secret -> secret.getValue().keyed().stream())
+        .flatMap(secret -> secret.getValue().keyedCertificate().stream())
         .map(KeyedCertificate::certificate)
         .filter(certificate ->
             !view.now()

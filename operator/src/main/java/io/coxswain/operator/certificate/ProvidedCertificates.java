@@ -47,7 +47,7 @@ public final class ProvidedCertificates {
                 .flatMap(_ -> pendingReason(view, name))
                 .map(why -> new Problem("%s: Certificate %s %s".formatted(field, name, why), true))
                 .or(() ->
-                    check(
+                    checkSecret(
                         view,
                         field,
                         name,
@@ -72,7 +72,7 @@ public final class ProvidedCertificates {
         : Optional.of(
             clientCaSecretName(view)
                 .map(view.sources().secrets()::get)
-                .map(SecretView::trusted)
+                .map(SecretView::trustedCas)
                 .orElse(List.of()));
   }
 
@@ -83,7 +83,7 @@ public final class ProvidedCertificates {
   private static Optional<Problem> clientCaProblem(ClusterView view) {
     return clientCaSecretName(view)
         .flatMap(name ->
-            check(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::checkCaPresent));
+            checkSecret(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::checkCaPresent));
   }
 
   /// Why cert-manager's Certificate is not ready, if it is not. Until it is ready, its Secret may
@@ -100,7 +100,7 @@ public final class ProvidedCertificates {
                 .formatted(why, view.names().namespace(), name));
   }
 
-  private static Optional<Problem> check(
+  private static Optional<Problem> checkSecret(
       ClusterView view, String field, String name, Function<SecretView, Optional<String>> flaws) {
     SecretView secret = view.sources().secrets().get(name);
     String refusal = view.unreadable().get(new ObjectView.Key("Secret", name));
@@ -119,7 +119,7 @@ public final class ProvidedCertificates {
 
   private static Optional<String> checkCertificate(
       SecretView secret, CertificateProfile profile, Instant now) {
-    Optional<KeyedCertificate> keyed = secret.keyed();
+    Optional<KeyedCertificate> keyed = secret.keyedCertificate();
     if (keyed.isEmpty()) {
       return Optional.of(
           "must contain a certificate in tls.crt and its private key in tls.key, both as"
@@ -153,14 +153,14 @@ public final class ProvidedCertificates {
         .or(() -> checkCaPresent(secret))
         .or(() ->
             errorUnless(
-                Chains.isTrusted(secret, secret.trusted(), now),
+                Chains.isTrusted(secret, secret.trustedCas(), now),
                 "has a certificate that is not signed by a valid CA in ca.crt; append any"
                     + " intermediate certificates to tls.crt"));
   }
 
   private static Optional<String> checkCaPresent(SecretView secret) {
     return errorUnless(
-        !secret.trusted().isEmpty(), "must contain the CA certificate in ca.crt, as PEM");
+        !secret.trustedCas().isEmpty(), "must contain the CA certificate in ca.crt, as PEM");
   }
 
   private static Optional<String> errorUnless(boolean valid, String flaw) {

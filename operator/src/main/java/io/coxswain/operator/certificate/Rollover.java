@@ -30,13 +30,13 @@ record Rollover(
   private static final String SINCE = "issuers-changed";
 
   /// The state in which no rotation is in progress.
-  static Rollover settled(SecretView presented, List<X509Certificate> roots) {
+  static Rollover withoutRotation(SecretView presented, List<X509Certificate> roots) {
     return new Rollover(presented, roots, List.of(), Instant.EPOCH);
   }
 
   /// Reads the state from a Secret. Returns empty if it is absent or invalid.
   static Optional<Rollover> fromSecret(SecretView secret) {
-    if (!secret.data().containsKey(SINCE) || secret.keyed().isEmpty()) {
+    if (!secret.data().containsKey(SINCE) || secret.keyedCertificate().isEmpty()) {
       return Optional.empty();
     }
     try {
@@ -73,7 +73,7 @@ record Rollover(
   Rollover advanceTo(
       SecretView wanted, List<X509Certificate> published, Duration delay, Instant now) {
     List<X509Certificate> unknown =
-        wanted.trusted().stream().filter(one -> !established.contains(one)).toList();
+        wanted.trustedCas().stream().filter(one -> !established.contains(one)).toList();
     if (!announced.containsAll(unknown)) {
       return new Rollover(presented, established, unknown, now);
     }
@@ -81,9 +81,9 @@ record Rollover(
     if (!unknown.isEmpty() && published.containsAll(unknown) && (waited || isUrgent(now))) {
       return new Rollover(wanted, Chains.union(established, unknown), List.of(), now);
     }
-    if (presented.keyed().equals(wanted.keyed())) {
+    if (presented.keyedCertificate().equals(wanted.keyedCertificate())) {
       return new Rollover(
-          wanted, waited && unknown.isEmpty() ? wanted.trusted() : established, unknown, since);
+          wanted, waited && unknown.isEmpty() ? wanted.trustedCas() : established, unknown, since);
     }
     if (!Chains.isTrusted(wanted, established, now)) {
       return new Rollover(presented, established, unknown, since);
@@ -94,7 +94,7 @@ record Rollover(
         wanted,
         established,
         unknown,
-        Chains.isTrusted(presented, wanted.trusted(), now) ? since : now);
+        Chains.isTrusted(presented, wanted.trustedCas(), now) ? since : now);
   }
 
   /// The latest time at which the members switch to the announced CA's certificate, or empty if no
@@ -110,6 +110,6 @@ record Rollover(
   }
 
   private Instant renewalDeadline() {
-    return Authority.renewalDeadline(presented.keyed().orElseThrow().certificate());
+    return Authority.renewalDeadline(presented.keyedCertificate().orElseThrow().certificate());
   }
 }

@@ -21,7 +21,7 @@ public final class SiteTrust {
 
   /// Adds this site's CAs to its entry in the shared record. Returns empty until its Secrets
   /// contain them.
-  public static Optional<RegisteredSite.Builder> publish(
+  public static Optional<RegisteredSite.Builder> addLocalCas(
       ClusterView view, RegisteredSite.Builder site) {
     ClusterNames names = view.names();
     site.setPeerCa(localCas(view, names.peerSecret()))
@@ -43,7 +43,7 @@ public final class SiteTrust {
   static List<X509Certificate> localCas(SecretView secret) {
     return secret.data().containsKey(LOCAL_CA_ENTRY)
         ? secret.certificates(LOCAL_CA_ENTRY)
-        : secret.trusted();
+        : secret.trustedCas();
   }
 
   /// Adds the other sites' CAs to the content of a Secret.
@@ -76,14 +76,14 @@ public final class SiteTrust {
     }
     List<X509Certificate> published =
         bundles.stream()
-            .flatMap(pem -> new SecretView(Map.of(SecretView.TRUSTED, pem)).trusted().stream())
+            .flatMap(pem -> new SecretView(Map.of(SecretView.TRUSTED, pem)).trustedCas().stream())
             .toList();
     // A record that no quorum has confirmed may be outdated, so it can only add trust.
     List<X509Certificate> others =
         Sites.confirmedRecord(view).isPresent()
             ? published
             : Chains.union(existingRemoteCas(view, name), published);
-    return Chains.pem(Chains.union(content.trusted(), others));
+    return Chains.pem(Chains.union(content.trustedCas(), others));
   }
 
   /// The other site's CAs that this Secret must trust: peer CAs for the peer Secret, client CAs for
@@ -99,6 +99,6 @@ public final class SiteTrust {
     SecretView secret = view.secrets().get(name);
     return secret == null
         ? List.of()
-        : secret.trusted().stream().filter(Predicate.not(localCas(secret)::contains)).toList();
+        : secret.trustedCas().stream().filter(Predicate.not(localCas(secret)::contains)).toList();
   }
 }

@@ -41,18 +41,18 @@ final class BackupMirror {
         .filter(agent -> agent.report().isPresent())
         .flatMap(agent -> agent.pod().address())
         .ifPresent(
-            address -> changes.request().forEach(uid -> kubernetes.request(view, address, uid)));
+            address -> changes.request().forEach(uid -> kubernetes.sendAuxiliaryRequest(view, address, uid)));
     changes
         .create()
         .forEach((name, id) ->
-            attempt(() -> kubernetes.createObject(newScheduledBackup(view.names(), name, id))));
+            tryWrite(() -> kubernetes.createObject(newScheduledBackup(view.names(), name, id))));
     changes.update().forEach(this::write);
-    changes.delete().forEach(backup -> attempt(() -> kubernetes.delete(backup)));
+    changes.delete().forEach(backup -> tryWrite(() -> kubernetes.delete(backup)));
     return changes.hasWrites();
   }
 
   void write(BackupView backup, StoreBackupStatus status) {
-    attempt(() -> kubernetes.writeStatus(backup, status));
+    tryWrite(() -> kubernetes.writeStatus(backup, status));
   }
 
   static StoreBackup newScheduledBackup(ClusterNames cluster, String name, String id) {
@@ -68,7 +68,7 @@ final class BackupMirror {
     return backup;
   }
 
-  private void attempt(Runnable write) {
+  private void tryWrite(Runnable write) {
     try {
       write.run();
     } catch (KubernetesClientException refusal) {

@@ -78,7 +78,7 @@ public interface ClusterWriter {
   void writeStatus(BackupView backup, StoreBackupStatus status);
 
   /// Sends a request to an auxiliary pod, and returns whether it responded.
-  boolean request(ClusterView view, String address, String name);
+  boolean sendAuxiliaryRequest(ClusterView view, String address, String name);
 
   /// The writes to PVCs.
   interface Volumes {

@@ -31,7 +31,7 @@ final class ConditionCounts {
 
   private ConditionCounts() {}
 
-  static void bind(OperatorMetrics metrics, Supplier<Stream<UntypedStoreCluster>> clusters) {
+  static void registerGauges(OperatorMetrics metrics, Supplier<Stream<UntypedStoreCluster>> clusters) {
     for (String condition : CONDITIONS) {
       for (String status : STATUSES) {
         metrics.gauge(
@@ -45,8 +45,8 @@ final class ConditionCounts {
         .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
         .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
         .filter(cluster ->
-            !(type.equals(REPLICATION) || type.equals(TAKEOVER)) || has(cluster, "standby"))
-        .filter(cluster -> !type.equals(SITES) || has(cluster, "site"))
+            !(type.equals(REPLICATION) || type.equals(TAKEOVER)) || hasSpecField(cluster, "standby"))
+        .filter(cluster -> !type.equals(SITES) || hasSpecField(cluster, "site"))
         .count();
   }
 
@@ -64,7 +64,7 @@ final class ConditionCounts {
     return status == null || spec.at("/site/name").equals(status.at("/sites/owner"));
   }
 
-  private static boolean has(UntypedStoreCluster cluster, String field) {
+  private static boolean hasSpecField(UntypedStoreCluster cluster, String field) {
     return cluster.getSpec() != null && cluster.getSpec().hasNonNull(field);
   }
 

@@ -33,7 +33,7 @@ final class Freshness {
 
   /// @param status the status that the reconcile produced
   static Duration cacheTtl(ClusterView view, Decision decision, StoreClusterStatus status) {
-    if (decision instanceof Decision.Act || Sites.turn(view).isPresent() || !isSettled(view)) {
+    if (decision instanceof Decision.Act || Sites.currentTurn(view).isPresent() || !isSettled(view)) {
       return Duration.ZERO;
     }
     Duration idleTtl = view.sources().secrets().isEmpty() ? IDLE_TTL : EXTERNAL_CERTIFICATES_TTL;
@@ -44,7 +44,7 @@ final class Freshness {
   /// PVC updates, and the deletion of a NetworkPolicy, which must be recreated promptly.
   private static boolean isSettled(ClusterView view) {
     return !view.spec().wantedNetworkPolicy().wanted()
-        && areHelpersSettled(view)
+        && areAuxiliaryPodsSettled(view)
         && view.statefulSet().filter(set -> set.replicas() == view.pods().size()).isPresent()
         && view.podBlockers().isEmpty()
         && view.pods().values().stream().map(PodView::node).allMatch(Optional::isPresent)
@@ -52,9 +52,9 @@ final class Freshness {
   }
 
   /// Whether no change to the auxiliary pods is expected. No watch would report one.
-  private static boolean areHelpersSettled(ClusterView view) {
-    return Restores.running(view).isEmpty()
-        && view.helpers().of(AuxiliaryPod.RESTORE).findAny().isEmpty()
+  private static boolean areAuxiliaryPodsSettled(ClusterView view) {
+    return Restores.runningRestore(view).isEmpty()
+        && view.helpers().podsOfKind(AuxiliaryPod.RESTORE).findAny().isEmpty()
         && view.helpers().pods().stream().allMatch(helper -> helper.report().isPresent())
         && (view.spec().backup() == null
             || Backups.suspensionReason(view).isPresent()

@@ -33,7 +33,7 @@ final class HelperAdmission {
     PodTemplateSpec template =
         adapt(wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
     PodTemplateSpec sized =
-        EphemeralStorage.candidates(wanted, template).stream()
+        EphemeralStorage.candidateTemplates(wanted, template).stream()
             .filter(candidate -> isAdmitted(wanted, candidate))
             .findFirst()
             .orElse(template);
@@ -48,7 +48,7 @@ final class HelperAdmission {
       client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();
       return true;
     } catch (KubernetesClientException failure) {
-      return !PodAdmission.isDefinite(failure)
+      return !PodAdmission.isDefiniteRejection(failure)
           && currentTemplate(wanted)
               .map(EphemeralStorage::amounts)
               .equals(Optional.of(EphemeralStorage.amounts(candidate)));
@@ -65,10 +65,10 @@ final class HelperAdmission {
     return wanted.edit().withMetadata(template.getMetadata()).withSpec(template.getSpec()).build();
   }
 
-  /// @param readOnlyInDoubt the fallback if the dry runs are inconclusive, for example under an
+  /// @param readOnlyIfInconclusive the fallback if the dry runs are inconclusive, for example under an
   ///     exhausted quota
   private PodTemplateSpec adapt(
-      ObjectMeta object, PodTemplateSpec wanted, BooleanSupplier readOnlyInDoubt) {
+      ObjectMeta object, PodTemplateSpec wanted, BooleanSupplier readOnlyIfInconclusive) {
     if (!ScratchVolumes.usesWritableLayer(wanted.getSpec())) {
       return wanted;
     }
@@ -78,7 +78,7 @@ final class HelperAdmission {
     }
     PodTemplateSpec readOnly = ScratchVolumes.withEmptyDir(wanted);
     boolean required = writable == Verdict.REJECTED && dryRun(object, readOnly) == Verdict.ADMITTED;
-    return required || readOnlyInDoubt.getAsBoolean() ? readOnly : wanted;
+    return required || readOnlyIfInconclusive.getAsBoolean() ? readOnly : wanted;
   }
 
   private boolean hasEmptyDir(Deployment wanted) {

@@ -92,7 +92,7 @@ final class KubernetesWriter implements ClusterWriter {
   private final KubernetesClient client;
   private final VolumeWriter volumes;
   private final HelperAdmission admission;
-  private final OlderDefinition definition = new OlderDefinition();
+  private final OlderDefinition unknownFields = new OlderDefinition();
 
   KubernetesWriter(KubernetesClient client) {
     this.client = client;
@@ -134,10 +134,10 @@ final class KubernetesWriter implements ClusterWriter {
   private static CompletableFuture<Void> writeAsync(
       ObjectView.Key key, Runnable write, Map<ObjectView.Key, String> refused) {
     return CompletableFuture.runAsync(
-        () -> attempt(key, write, refused), Thread::startVirtualThread);
+        () -> tryWrite(key, write, refused), Thread::startVirtualThread);
   }
 
-  private static void attempt(
+  private static void tryWrite(
       ObjectView.Key key, Runnable write, Map<ObjectView.Key, String> refused) {
     try {
       write.run();
@@ -154,9 +154,9 @@ final class KubernetesWriter implements ClusterWriter {
     object.getMetadata().setAnnotations(annotations);
     PatchContext how = ConfigMaps.isAdoptionPatch(object) ? ADOPT : APPLY;
     HasMetadata merged =
-        object instanceof Deployment helper
-            ? admission.adapt(helper)
-            : ServiceAccounts.merged(
+        object instanceof Deployment auxiliary
+            ? admission.adapt(auxiliary)
+            : ServiceAccounts.mergeWithExisting(
                 object, account -> Optional.ofNullable(client.resource(account).get()));
     return client.resource(merged).patch(how).getMetadata().getResourceVersion();
   }
@@ -173,7 +173,7 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public void createObject(HasMetadata object) {
-    client.resource(object instanceof Pod helper ? admission.adapt(helper) : object).create();
+    client.resource(object instanceof Pod auxiliary ? admission.adapt(auxiliary) : object).create();
   }
 
   @Override
@@ -188,7 +188,7 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public void resize(ClusterNames names, StatefulSetView present, int replicas) {
     var _ =
-        patchSet(
+        patchStatefulSet(
             names, present.uid(), resourceVersionTest(present), "/spec/replicas", "" + replicas);
   }
 
@@ -196,7 +196,7 @@ final class KubernetesWriter implements ClusterWriter {
   public void updateTemplate(
       ClusterNames names, StatefulSetView present, PodTemplateSpec template) {
     acceptWebhookChanges(
-        patchSet(
+        patchStatefulSet(
             names,
             present.uid(),
             resourceVersionTest(present),
@@ -209,7 +209,7 @@ final class KubernetesWriter implements ClusterWriter {
         .formatted(set.resourceVersion());
   }
 
-  private StatefulSet patchSet(
+  private StatefulSet patchStatefulSet(
       ClusterNames names, String uid, String precondition, String path, String json) {
     String patch =
         """
@@ -236,7 +236,7 @@ final class KubernetesWriter implements ClusterWriter {
     Optional<String> present = ContainerMark.current(written);
     if (given.isPresent() && present.isPresent() && !given.equals(present)) {
       ObjectMeta metadata = written.getMetadata();
-      patchSet(
+      patchStatefulSet(
           new ClusterNames(metadata.getNamespace(), metadata.getName()),
           metadata.getUid(),
           // The precondition is the generation, because the StatefulSet controller writes the
@@ -257,7 +257,7 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public void evict(ClusterNames names, PodView pod) {
     client.raw(
-        path(names, pod) + "/eviction",
+        podPath(names, pod) + "/eviction",
         "POST",
         new EvictionBuilder()
             .withNewMetadata()
@@ -275,10 +275,10 @@ final class KubernetesWriter implements ClusterWriter {
       // Force the deletion, because the kubelet has not confirmed the first one.
       options.setGracePeriodSeconds(0L);
     }
-    client.raw(path(names, pod), "DELETE", options);
+    client.raw(podPath(names, pod), "DELETE", options);
   }
 
-  private static String path(ClusterNames names, PodView pod) {
+  private static String podPath(ClusterNames names, PodView pod) {
     return "/api/v1/namespaces/%s/pods/%s".formatted(names.namespace(), pod.name());
   }
 
@@ -343,22 +343,22 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
-    return definition.asStored(names, status);
+    return unknownFields.asStored(names, status);
   }
 
   /// Writes the status without the fields that the installed CRD lacks.
   UntypedStoreCluster writeStatus(ClusterView view, JsonNode json) {
     try {
-      return applyStatus(view, definition.pruned(json));
+      return applyStatus(view, unknownFields.withoutUnknownFields(json));
     } catch (KubernetesClientException refused) {
-      if (!definition.recordUnknownFields(ApiErrors.describe(refused))) {
+      if (!unknownFields.recordUnknownFields(ApiErrors.describe(refused))) {
         throw refused;
       }
       LOG.atWarn()
           .addKeyValue("reason", ApiErrors.describe(refused))
           .addKeyValue("remedy", DefinitionCheck.REMEDY)
           .log("the StoreCluster CRD is older than the operator");
-      return applyStatus(view, definition.pruned(json));
+      return applyStatus(view, unknownFields.withoutUnknownFields(json));
     }
   }
 
@@ -420,7 +420,7 @@ final class KubernetesWriter implements ClusterWriter {
   }
 
   @Override
-  public boolean request(ClusterView view, String address, String name) {
+  public boolean sendAuxiliaryRequest(ClusterView view, String address, String name) {
     return AuxiliaryClient.request(address, AuxiliaryAccess.token(view), name);
   }
 }

@@ -38,7 +38,7 @@ final class OlderDefinition {
   }
 
   /// Returns a copy of the status without the fields that the CRD lacks.
-  JsonNode pruned(JsonNode status) {
+  JsonNode withoutUnknownFields(JsonNode status) {
     JsonNode known = status.deepCopy();
     unknown.forEach(path -> remove(known, Arrays.asList(path.split("\\.", -1))));
     return known;
@@ -48,7 +48,7 @@ final class OlderDefinition {
   StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
     return unknown.isEmpty()
         ? status
-        : StoreClusterReader.status(names, pruned(JSON.convertValue(status, JsonNode.class)))
+        : StoreClusterReader.status(names, withoutUnknownFields(JSON.convertValue(status, JsonNode.class)))
             .status();
   }
 

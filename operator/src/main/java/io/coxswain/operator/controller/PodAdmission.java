@@ -50,13 +50,13 @@ final class PodAdmission {
       return Optional.empty();
     } catch (KubernetesClientException failure) {
       // The usual result is 409, because the name is checked after admission.
-      return isDefinite(failure) ? Optional.of(ApiErrors.describe(failure)) : Optional.empty();
+      return isDefiniteRejection(failure) ? Optional.of(ApiErrors.describe(failure)) : Optional.empty();
     }
   }
 
   /// Whether a dry-run failure proves that the pod would also be rejected when its controller
   /// creates it.
-  static boolean isDefinite(KubernetesClientException failure) {
+  static boolean isDefiniteRejection(KubernetesClientException failure) {
     return REJECTIONS.contains(failure.getCode())
         && !INCONCLUSIVE.matcher(ApiErrors.describe(failure)).find();
   }

@@ -226,9 +226,9 @@ final class ReconcilePass {
     Optional<UntypedStoreCluster> written = statusWriter.write(view, status);
     written.ifPresent(now -> observer.onStatusWritten(view.names(), now));
     written.ifPresent(
-        _ -> TimingEvents.emit(events, subject(view), view.status().timing(), status.timing()));
+        _ -> TimingEvents.emit(events, eventSubject(view), view.status().timing(), status.timing()));
     written.ifPresent(
-        _ -> RoleEvents.emit(events, subject(view), view.status().standby(), status.standby()));
+        _ -> RoleEvents.emit(events, eventSubject(view), view.status().standby(), status.standby()));
     if (written.isPresent() && !view.specProblems().isEmpty()) {
       LOG.atWarn().addKeyValue("reason", decision.text()).log("the StoreCluster spec is invalid");
     }
@@ -257,7 +257,7 @@ final class ReconcilePass {
   private void report(
       ClusterView view, Decision decision, Outcome outcome, StoreClusterStatus status) {
     ClusterNames names = view.names();
-    EventWriter.Subject subject = subject(view);
+    EventWriter.Subject subject = eventSubject(view);
     if (!view.bootstrapped() && Boolean.TRUE.equals(status.bootstrapped())) {
       events.emitNormal(subject, Reason.CLUSTER_FORMED, "all initial members have joined");
     }
@@ -283,7 +283,7 @@ final class ReconcilePass {
     return line.addKeyValue("step", step.label()).addKeyValue("action", action);
   }
 
-  private static EventWriter.Subject subject(ClusterView view) {
+  private static EventWriter.Subject eventSubject(ClusterView view) {
     return new EventWriter.Subject(view.names().namespace(), view.names().name(), view.uid());
   }
 

@@ -64,7 +64,7 @@ final class RequestFeed<R extends HasMetadata, V> implements AutoCloseable {
   }
 
   /// The open requests; empty if they are unknown. Must be called from one thread at a time.
-  Optional<List<V>> open() {
+  Optional<List<V>> openRequests() {
     Watch current = watch;
     if (current != null && current.informer.hasSynced() && current.informer.isWatching()) {
       return Optional.of(List.copyOf(current.requests.values()));

@@ -19,7 +19,7 @@ final class StatusWriter {
   private static final int ASSESSMENT_WRITES_PER_HOUR_MAX = 4;
 
   private final ClusterWriter kubernetes;
-  private final Map<ClusterNames, Ledger> ledgers = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, Ledger> limiters = new ConcurrentHashMap<>();
 
   StatusWriter(ClusterWriter kubernetes) {
     this.kubernetes = kubernetes;
@@ -29,16 +29,16 @@ final class StatusWriter {
   ///
   /// @return the updated StoreCluster; empty if nothing was written
   Optional<UntypedStoreCluster> write(ClusterView view, StoreClusterStatus status) {
-    Ledger ledger = ledgers.computeIfAbsent(view.names(), _ -> new Ledger());
+    Ledger limiter = limiters.computeIfAbsent(view.names(), _ -> new Ledger());
     // A field that an outdated CRD drops would otherwise be a change at every reconcile.
     StoreClusterStatus stored = kubernetes.asStored(view.names(), status);
     boolean shouldWrite =
-        ledger.tryAcquire(StatusChange.between(view.status(), stored), view.upMillis());
+        limiter.tryAcquire(StatusChange.between(view.status(), stored), view.upMillis());
     return shouldWrite ? Optional.of(kubernetes.writeStatus(view, status)) : Optional.empty();
   }
 
   void forget(ClusterNames names) {
-    ledgers.remove(names);
+    limiters.remove(names);
   }
 
   /// The rate limiter for one cluster. It needs no lock, because reconciles of one cluster never

@@ -42,8 +42,8 @@ final class StepRunner {
   /// Lets unready members close their client connections. This is not a step, because it changes no
   /// state and must not wait behind one.
   void drainClients(ClusterView view) {
-    ClientDrain.pods(view)
-        .forEach(pod -> view.access().endpoint(pod).ifPresent(store(view)::drainClients));
+    ClientDrain.podsToDrain(view)
+        .forEach(pod -> view.access().endpoint(pod).ifPresent(adminClient(view)::drainClients));
   }
 
   /// Executes a step. A refusal is returned instead of thrown, and the next reconcile plans again.
@@ -62,13 +62,13 @@ final class StepRunner {
       // These steps take effect through the status write at the end of the reconcile.
       case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
       case Step.CreateFirstVolume _ ->
-          runWrite(() -> kubernetes.createObject(StatefulSets.firstClaim(view)));
+          runWrite(() -> kubernetes.createObject(StatefulSets.firstMemberPvc(view)));
       case Step.StartRestore(var restore, var source) ->
           runWrite(
               () -> kubernetes.createObject(AuxiliaryObjects.restorePod(view, restore, source)));
       case Step.DeleteRestorePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
       case Step.OrderSwitch(String address, String request) ->
-          kubernetes.request(view, address, request)
+          kubernetes.sendAuxiliaryRequest(view, address, request)
               ? new Outcome.Done()
               : new Outcome.NotDone("its pod did not respond");
       case Step.BeginTask(TaskAnswer answer) ->
@@ -76,7 +76,7 @@ final class StepRunner {
               () -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
       case Step.RecordTasks record ->
           runWrite(() -> kubernetes.volumes().recordTasks(view.names(), record));
-      case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
+      case Step.CreateStatefulSet(int replicas) -> createStatefulSet(view, replicas);
       case Step.DeleteStatefulSet(var present) ->
           runWrite(() -> kubernetes.delete(view.names(), present, "Foreground"));
       case Step.OrphanPods(var present) ->
@@ -87,7 +87,7 @@ final class StepRunner {
       case Step.RaiseFeatureLevel(int level) ->
           callLeader(
               view,
-              leader -> store(view).raiseFeatureLevel(leader, level),
+              leader -> adminClient(view).raiseFeatureLevel(leader, level),
               _ -> new Outcome.Done());
       case Step.UpdateTemplate(var present) -> updateTemplate(view, present);
       case Step.EvictPod(var pod) -> evict(view, pod);
@@ -108,24 +108,24 @@ final class StepRunner {
           changeMembership(view, index, new MembershipChange.ChangePeerUrl(id, url));
       case Step.MoveLeader(String _, var to) ->
           callLeader(
-              view, leader -> store(view).transferLeadership(leader, to), _ -> new Outcome.Done());
+              view, leader -> adminClient(view).transferLeadership(leader, to), _ -> new Outcome.Done());
       case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
       case Step.SetTiming set -> setTiming(view, set);
       case Step.SetTimingPolicy(var policy) ->
           callLeader(
-              view, leader -> store(view).setTimingPolicy(leader, policy), _ -> new Outcome.Done());
+              view, leader -> adminClient(view).setTimingPolicy(leader, policy), _ -> new Outcome.Done());
       case Step.ChangeUsers(var task) -> changeUsers(view, task);
       case Step.ChangeLimits(var change) ->
           callMember(
               view,
               localMember(view),
-              member -> store(view).change(member, change),
+              member -> adminClient(view).change(member, change),
               _ -> new Outcome.Done());
       case Step.ConfigureSpace(String pod, var settings) ->
           callMember(
               view,
               Optional.of(pod),
-              member -> store(view).configureSpace(member, settings),
+              member -> adminClient(view).configureSpace(member, settings),
               _ -> new Outcome.Done());
     };
   }
@@ -170,7 +170,7 @@ final class StepRunner {
     };
   }
 
-  private Outcome create(ClusterView view, int replicas) {
+  private Outcome createStatefulSet(ClusterView view, int replicas) {
     VersionStatus version = view.status().version();
     if (version == null) {
       return new Outcome.NotDone("status.version has no image; the next reconcile sets it");
@@ -200,7 +200,7 @@ final class StepRunner {
 
   private Outcome changeMembership(ClusterView view, long expectedIndex, MembershipChange change) {
     return callLeader(
-        view, leader -> store(view).change(leader, expectedIndex, change), _ -> new Outcome.Done());
+        view, leader -> adminClient(view).change(leader, expectedIndex, change), _ -> new Outcome.Done());
   }
 
   /// Applies the changes in order, and stops at the first refusal. The next reconcile plans the
@@ -214,7 +214,7 @@ final class StepRunner {
           callMember(
               view,
               localMember(view),
-              member -> store(view).change(member, change),
+              member -> adminClient(view).change(member, change),
               _ -> new Outcome.Done());
       if (outcome.refusal().isPresent()) {
         return outcome;
@@ -229,7 +229,7 @@ final class StepRunner {
     return callLeader(
         view,
         leader -> {
-          Answer<Long> answer = store(view).updateSites(leader, changed);
+          Answer<Long> answer = adminClient(view).updateSites(leader, changed);
           return answer instanceof Answer.Refused<Long> refused
                   && refused.refusal() == Answer.Refusal.STALE
               ? new Answer.Answered<>(changed.version())
@@ -250,12 +250,12 @@ final class StepRunner {
     Timing timing = set.timing();
     return callLeader(
         view,
-        leader -> store(view).setTiming(leader, set.expectedEpoch(), timing),
+        leader -> adminClient(view).setTiming(leader, set.expectedEpoch(), timing),
         epoch -> new Outcome.Retimed(epoch, timing));
   }
 
   /// The client, with deadlines for the longest election timeout that a member reports.
-  private StoreAdmin store(ClusterView view) {
+  private StoreAdmin adminClient(ClusterView view) {
     return store.forElectionTimeout(
         view.answers().values().stream()
             .flatMap(answer -> answer.response().stream())

@@ -97,7 +97,7 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
   @Override
   public List<EventSource<?, UntypedStoreCluster>> prepareEventSources(
       EventSourceContext<UntypedStoreCluster> context) {
-    ConditionCounts.bind(metrics, context.getPrimaryCache()::list);
+    ConditionCounts.registerGauges(metrics, context.getPrimaryCache()::list);
     List<EventSource<?, UntypedStoreCluster>> sources = new ArrayList<>();
     sources.add(triggers);
     sources.add(informer(StatefulSet.class, context));

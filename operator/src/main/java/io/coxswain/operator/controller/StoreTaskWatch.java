@@ -93,15 +93,15 @@ final class StoreTaskWatch implements AutoCloseable {
             new RequestFeed.Source<>(
                 UntypedStoreTask.class,
                 namespace,
-                StoreTaskWatch::openTask,
-                () -> observer.tasks(namespace)),
+                StoreTaskWatch::viewIfUnfinished,
+                () -> observer.listUnfinishedTasks(namespace)),
             (TaskView task) -> check(task));
     Runnable requested =
         subscribe(
             new RequestFeed.Source<>(
                 UntypedStoreBackup.class,
                 namespace,
-                StoreTaskWatch::openBackup,
+                StoreTaskWatch::viewIfPendingOnDemand,
                 () -> observer.requestedBackups(namespace)),
             (BackupView backup) -> check(backup));
     return () -> {
@@ -119,14 +119,14 @@ final class StoreTaskWatch implements AutoCloseable {
             request -> scheduler.execute(() -> runSafely(() -> check.accept(request))),
             upMillis);
     feeds.add(feed);
-    return () -> runSafely(() -> feed.open().ifPresent(open -> open.forEach(check)));
+    return () -> runSafely(() -> feed.openRequests().ifPresent(open -> open.forEach(check)));
   }
 
-  static Optional<TaskView> openTask(UntypedStoreTask task) {
+  static Optional<TaskView> viewIfUnfinished(UntypedStoreTask task) {
     return Optional.of(StoreTaskReader.view(task)).filter(TaskView::isUnfinished);
   }
 
-  private static Optional<BackupView> openBackup(UntypedStoreBackup backup) {
+  private static Optional<BackupView> viewIfPendingOnDemand(UntypedStoreBackup backup) {
     return Optional.of(StoreBackupReader.view(backup))
         .filter(view -> view.scheduledId().isEmpty() && view.isPending());
   }

@@ -64,7 +64,7 @@ final class VolumeWriter implements ClusterWriter.Volumes {
 
   @Override
   public void adopt(ClusterView view, VolumeView volume) {
-    merge(
+    patchMetadata(
         view.names(),
         volume,
         "\"labels\":{\"%s\":\"%s\"},\"annotations\":%s"
@@ -81,7 +81,7 @@ final class VolumeWriter implements ClusterWriter.Volumes {
   public void recordTasks(ClusterNames names, Step.RecordTasks step) {
     Map<String, String> annotation =
         Map.of(ClusterNames.SUCCEEDED_TASKS_ANNOTATION, String.join("\n", step.lines()));
-    merge(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
+    patchMetadata(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
   }
 
   /// Annotates a PVC with its member, and sets or removes its owner.
@@ -91,14 +91,14 @@ final class VolumeWriter implements ClusterWriter.Volumes {
         mark.deletedWithCluster()
             ? List.of(Ownership.owner(view).edit().withController(null).build())
             : List.of();
-    merge(
+    patchMetadata(
         view.names(),
         mark.volume(),
         "\"annotations\":%s,\"ownerReferences\":%s"
             .formatted(Serialization.asJson(mark.annotations()), Serialization.asJson(owners)));
   }
 
-  private void merge(ClusterNames names, VolumeView volume, String metadata) {
+  private void patchMetadata(ClusterNames names, VolumeView volume, String metadata) {
     client
         .persistentVolumeClaims()
         .inNamespace(names.namespace())

@@ -18,7 +18,7 @@ public sealed interface Decision {
   record Rest(String message) implements Decision {}
 
   /// The reason for conditions and events.
-  default Reason why() {
+  default Reason conditionReason() {
     return switch (this) {
       case Act(Step _, Reason reason, String _) -> reason;
       case Wait(Reason reason, String _, Duration _) -> reason;

@@ -71,7 +71,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
           replicas > present.replicas()
               && kind.equals("ConfigMap")
               && (hasUnstartedMember(situation)
-                  || Restores.awaitingActivation(situation.view()).isPresent());
+                  || Restores.restoreAwaitingActivation(situation.view()).isPresent());
       case Step.LatchBirth _,
           Step.BeginRecovery _,
           Step.BeginTask _,

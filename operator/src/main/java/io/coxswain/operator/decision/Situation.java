@@ -30,7 +30,7 @@ public record Situation(
         settings,
         Health.of(view).map(health -> health.withoutTerminating(view)),
         view.membersByPod(),
-        VolumeMigration.wantedMembers(view),
+        VolumeMigration.desiredMemberCount(view),
         refused);
   }
 

@@ -31,11 +31,11 @@ public final class VolumeMigration {
   /// The pods whose volumes must be migrated, lowest ordinal first.
   public static List<String> podsToMigrate(ClusterView view) {
     return view.names().pods(view.spec().wantedReplicas()).stream()
-        .filter(pod -> TerminatingVolumes.isUsedBy(view, pod) || isUnsuitable(view, pod))
+        .filter(pod -> TerminatingVolumes.isUsedBy(view, pod) || hasUnsuitableVolume(view, pod))
         .toList();
   }
 
-  private static boolean isUnsuitable(ClusterView view, String pod) {
+  private static boolean hasUnsuitableVolume(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
         .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
         .filter(volume -> !canMatchSpec(view, volume) || isOnExcludedNodes(view, pod))
@@ -43,7 +43,7 @@ public final class VolumeMigration {
   }
 
   /// The desired member count: `replicas`, plus one until every migrated member is a voter again.
-  public static int wantedMembers(ClusterView view) {
+  public static int desiredMemberCount(ClusterView view) {
     int replicas = view.spec().wantedReplicas();
     Map<String, MemberReport.Listed> members = view.membersByPod();
     if (replicas == 0 || members.isEmpty()) {
@@ -68,7 +68,7 @@ public final class VolumeMigration {
 
   /// Whether a volume must be migrated and the requested size is large enough for it.
   public static boolean isDue(ClusterView view) {
-    return !WantedSpace.isTooSmall(view) && !podsToMigrate(view).isEmpty();
+    return !WantedSpace.isSpecSizeTooSmall(view) && !podsToMigrate(view).isEmpty();
   }
 
   /// Whether a volume matches the spec or can be expanded to match. A volume created from the
@@ -98,7 +98,7 @@ public final class VolumeMigration {
     boolean excluded =
         Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
             .flatMap(VolumeView::place)
-            .filter(place -> OutOfReach.excludes(view, place))
+            .filter(place -> OutOfReach.isExcludedBySpec(view, place))
             .isPresent();
     return excluded
         && Rollout.of(view).outdated().stream().anyMatch(found -> found.name().equals(pod));
@@ -123,7 +123,7 @@ public final class VolumeMigration {
   }
 
   /// Whether the StatefulSet's PVC template would create volumes that do not match the spec.
-  public static boolean isOutdated(ClusterView view, StatefulSetView set) {
+  public static boolean hasOutdatedPvcTemplate(ClusterView view, StatefulSetView set) {
     boolean ofAnotherClass =
         !Objects.equals(set.storageClass().orElse(null), view.spec().storage().storageClassName());
     boolean tooLarge = set.volumeBytes() > WantedSpace.volumeBytes(view);

@@ -45,7 +45,7 @@ public final class EventWriter {
 
   /// Emits a Normal Event.
   public void emitNormal(Subject subject, Reason reason, String message) {
-    sink.accept(event(subject, "Normal", reason, message));
+    sink.accept(buildEvent(subject, "Normal", reason, message));
   }
 
   /// Emits a Warning Event, or updates the count of the existing Event for the same failure.
@@ -53,7 +53,7 @@ public final class EventWriter {
   /// @param key a key that is equal for repeats of the same failure
   /// @param times how often the failure has occurred
   public void emitWarning(Subject subject, Reason reason, String message, String key, int times) {
-    Event event = event(subject, "Warning", reason, message);
+    Event event = buildEvent(subject, "Warning", reason, message);
     event.getMetadata().setGenerateName(null);
     event
         .getMetadata()
@@ -106,7 +106,7 @@ public final class EventWriter {
     }
   }
 
-  private Event event(Subject subject, String type, Reason reason, String message) {
+  private Event buildEvent(Subject subject, String type, Reason reason, String message) {
     String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     return new EventBuilder()
         .withNewMetadata()

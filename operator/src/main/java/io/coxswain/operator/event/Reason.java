@@ -170,17 +170,17 @@ public enum Reason {
       Arrays.stream(name().split("_", -1))
           .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
           .collect(Collectors.joining());
-  private final Where where;
+  private final Where scope;
   private final boolean diagnosed;
 
-  Reason(Where where) {
-    this.where = where;
+  Reason(Where scope) {
+    this.scope = scope;
     this.diagnosed = false;
   }
 
   /// A finding that has a section in `docs/diagnosis.md`.
   Reason() {
-    this.where = Where.FINDING;
+    this.scope = Where.FINDING;
     this.diagnosed = true;
   }
 
@@ -198,8 +198,8 @@ public enum Reason {
   }
 
   /// The condition types that use this reason, or Event.
-  public String where() {
-    return where.label();
+  public String scopeLabel() {
+    return scope.label();
   }
 
   /// The explanation for the documentation.

@@ -37,20 +37,20 @@ final class AuxiliaryPodViews {
     String phase = success.isPresent() ? "Succeeded" : String.valueOf(status.getPhase());
     String message =
         success
-            .map(AuxiliaryPodViews::message)
+            .map(AuxiliaryPodViews::describeTermination)
             .or(() ->
-                phase.equals("Failed") ? Optional.of(eviction(pod, status)) : Optional.empty())
+                phase.equals("Failed") ? Optional.of(describeEviction(pod, status)) : Optional.empty())
             .or(() ->
                 PodBlockers.of(List.of(pod), Map.of(), List.of(), now).values().stream()
                     .findFirst())
-            .or(() -> lastExit(pod).map(AuxiliaryPodViews::message))
+            .or(() -> lastExit(pod).map(AuxiliaryPodViews::describeTermination))
             .or(() -> phase.equals("Pending") ? failedMount.get() : Optional.empty())
             .orElse("");
     return new AuxiliaryPodView(
-        kind, Views.of(pod), phase, message, unchangedFor(pod, status, now), Optional.empty());
+        kind, Views.of(pod), phase, message, timeSinceLastChange(pod, status, now), Optional.empty());
   }
 
-  private static String eviction(Pod pod, PodStatus status) {
+  private static String describeEviction(Pod pod, PodStatus status) {
     return "the pod %s was %s: %s"
         .formatted(
             pod.getMetadata().getName(),
@@ -69,7 +69,7 @@ final class AuxiliaryPodViews {
 
   /// Summarizes a container's termination in one line. After a failure, at most the last line of
   /// the termination message is used, because the message can be the tail of the container's logs.
-  private static String message(ContainerStateTerminated end) {
+  private static String describeTermination(ContainerStateTerminated end) {
     List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
     if (end.getExitCode() == 0) {
       return String.join(" ", lines);
@@ -80,7 +80,7 @@ final class AuxiliaryPodViews {
             .formatted(end.getExitCode(), end.getReason());
   }
 
-  private static Duration unchangedFor(Pod pod, PodStatus status, Instant now) {
+  private static Duration timeSinceLastChange(Pod pod, PodStatus status, Instant now) {
     return Stream.concat(
             Stream.of(pod.getMetadata().getCreationTimestamp()),
             status.getConditions().stream().map(PodCondition::getLastTransitionTime))

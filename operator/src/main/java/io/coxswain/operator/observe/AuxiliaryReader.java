@@ -44,15 +44,15 @@ final class AuxiliaryReader {
     this.client = client;
   }
 
-  static boolean backsUp(StoreClusterView cluster) {
+  static boolean usesBackupAgent(StoreClusterView cluster) {
     return cluster.spec().spec().backup() != null || cluster.status().backup() != null;
   }
 
-  static boolean imports(StoreClusterView cluster) {
+  static boolean usesImporter(StoreClusterView cluster) {
     return cluster.spec().spec().importFrom() != null || cluster.status().imported() != null;
   }
 
-  static boolean replicates(StoreClusterView cluster) {
+  static boolean usesReplicator(StoreClusterView cluster) {
     return cluster.spec().spec().standby() != null || cluster.status().standby() != null;
   }
 
@@ -76,17 +76,17 @@ final class AuxiliaryReader {
       Stream.of(AuxiliaryPod.values())
           .filter(kind ->
               kind.label().equals(pod.getMetadata().getLabels().get(AuxiliaryPod.KIND_LABEL)))
-          .forEach(kind -> pods.add(AuxiliaryPodViews.of(kind, pod, now, () -> failedMount(pod))));
+          .forEach(kind -> pods.add(AuxiliaryPodViews.of(kind, pod, now, () -> readFailedMountMessage(pod))));
     }
-    if (!backsUp(cluster)
-        && !imports(cluster)
+    if (!usesBackupAgent(cluster)
+        && !usesImporter(cluster)
         && cluster.status().restore() == null
         && sources.isEmpty()) {
       return new AuxiliaryView(pods, Optional.empty());
     }
     return new AuxiliaryView(
         pods,
-        backups(() ->
+        tryListBackups(() ->
                 client
                     .resources(UntypedStoreBackup.class)
                     .inNamespace(names.namespace())
@@ -104,7 +104,7 @@ final class AuxiliaryReader {
   /// @param namespace empty for all namespaces
   Optional<List<BackupView>> requestedBackups(Optional<String> namespace) {
     var all = client.resources(UntypedStoreBackup.class);
-    return backups(() ->
+    return tryListBackups(() ->
             (namespace.isPresent() ? all.inNamespace(namespace.get()) : all.inAnyNamespace())
                 .withoutLabel(BackupView.SCHEDULED_LABEL)
                 .list()
@@ -112,7 +112,7 @@ final class AuxiliaryReader {
         .map(found -> found.stream().filter(BackupView::isPending).toList());
   }
 
-  private Optional<List<BackupView>> backups(Supplier<List<UntypedStoreBackup>> list) {
+  private Optional<List<BackupView>> tryListBackups(Supplier<List<UntypedStoreBackup>> list) {
     try {
       return Optional.of(list.get().stream().map(StoreBackupReader::view).toList());
     } catch (KubernetesClientException unreadable) {
@@ -128,7 +128,7 @@ final class AuxiliaryReader {
   }
 
   /// Reads the pod's FailedMount Event, the only place that reports a missing Secret.
-  private Optional<String> failedMount(Pod pod) {
+  private Optional<String> readFailedMountMessage(Pod pod) {
     try {
       return client
           .v1()

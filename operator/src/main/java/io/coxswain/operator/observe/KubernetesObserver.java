@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class KubernetesObserver extends Observer {
   private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
   private final KubernetesReader kubernetes;
-  private final AuxiliaryReader helpers;
+  private final AuxiliaryReader auxiliaryReader;
   private final SpecFieldsReader specFields;
   private final NodeWatch nodeWatch;
   private final Words formats;
@@ -62,7 +62,7 @@ public final class KubernetesObserver extends Observer {
       Platform platform) {
     super(members, clock, upMillis, platform);
     this.kubernetes = new KubernetesReader(client, formats.genesis());
-    this.helpers = new AuxiliaryReader(client);
+    this.auxiliaryReader = new AuxiliaryReader(client);
     this.specFields = new SpecFieldsReader(client);
     this.nodeWatch = nodeWatch;
     this.formats = formats;
@@ -79,7 +79,7 @@ public final class KubernetesObserver extends Observer {
     return activeCluster(names)
         .map(cluster ->
             new RecentReads.Found(
-                cluster(names, cluster),
+                parseCluster(names, cluster),
                 ownedObjects(
                     names,
                     KubernetesReader.Belongings.NOT_READ,
@@ -98,7 +98,7 @@ public final class KubernetesObserver extends Observer {
   }
 
   private RecentReads.Found read(ClusterNames names, UntypedStoreCluster untyped) {
-    StoreClusterView cluster = cluster(names, untyped);
+    StoreClusterView cluster = parseCluster(names, untyped);
     KubernetesReader.Belongings read =
         kubernetes.readOwnedObjects(names, cluster, wantsTls(untyped));
     return new RecentReads.Found(
@@ -106,7 +106,7 @@ public final class KubernetesObserver extends Observer {
         ownedObjects(
             names,
             read,
-            helpers.read(names, cluster, read.tasks().orElse(List.of()), clock.instant()),
+            auxiliaryReader.read(names, cluster, read.tasks().orElse(List.of()), clock.instant()),
             specFields.read(names, untyped, read)));
   }
 
@@ -114,7 +114,7 @@ public final class KubernetesObserver extends Observer {
   public ClusterView observeAsIf(UntypedStoreCluster cluster) {
     ClusterNames names =
         new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
-    return view(names, read(names, cluster), ClusterMemory.EMPTY);
+    return buildView(names, read(names, cluster), ClusterMemory.EMPTY);
   }
 
   /// Checks the raw spec, because the running members must stay reachable even if the spec is
@@ -132,7 +132,7 @@ public final class KubernetesObserver extends Observer {
   /// The unfinished StoreTasks of a namespace, oldest first; empty if they could not be listed.
   ///
   /// @param namespace empty for all namespaces
-  public Optional<List<TaskView>> tasks(Optional<String> namespace) {
+  public Optional<List<TaskView>> listUnfinishedTasks(Optional<String> namespace) {
     return kubernetes.tasks(namespace);
   }
 
@@ -140,7 +140,7 @@ public final class KubernetesObserver extends Observer {
   ///
   /// @param namespace empty for all namespaces
   public Optional<List<BackupView>> requestedBackups(Optional<String> namespace) {
-    return helpers.requestedBackups(namespace);
+    return auxiliaryReader.requestedBackups(namespace);
   }
 
   /// Whether the StoreCluster exists and is not being deleted.
@@ -149,8 +149,8 @@ public final class KubernetesObserver extends Observer {
   }
 
   @Override
-  StoreClusterView cluster(ClusterNames names, UntypedStoreCluster cluster) {
-    return StoreClusterView.of(cluster, status(names, cluster));
+  StoreClusterView parseCluster(ClusterNames names, UntypedStoreCluster cluster) {
+    return StoreClusterView.of(cluster, parseStatus(names, cluster));
   }
 
   private OwnedObjects ownedObjects(
@@ -179,7 +179,7 @@ public final class KubernetesObserver extends Observer {
             .map(object -> Views.of(names, object, formats.hashAnnotation()))
             .toList(),
         SecretView.byName(read.others()),
-        Views.sources(read.sources(), read.others()),
+        Views.certificateSources(read.sources(), read.others()),
         read.unreadable(),
         read.tasks(),
         auxiliary,
@@ -189,7 +189,7 @@ public final class KubernetesObserver extends Observer {
 
   /// Parses the status. Invalid fields are logged only once, because they can persist if another
   /// field manager owns them.
-  private StoreClusterStatus status(ClusterNames names, UntypedStoreCluster cluster) {
+  private StoreClusterStatus parseStatus(ClusterNames names, UntypedStoreCluster cluster) {
     StoreClusterReader.StatusReading reading =
         StoreClusterReader.status(names, cluster.getStatus());
     if (reading.dropped().isEmpty()) {

@@ -111,7 +111,7 @@ final class KubernetesReader {
     /// Drops the optional objects that the spec does not request. The operator may lack permission
     /// to read them, and an object of that name may have another owner. Objects that this
     /// StoreCluster owns are kept, so that they get deleted.
-    Belongings without(Set<ObjectView.Key> unwanted, String uid) {
+    Belongings withoutUnrequested(Set<ObjectView.Key> unwanted, String uid) {
       return new Belongings(
           statefulSet,
           genesis,
@@ -144,14 +144,14 @@ final class KubernetesReader {
     StoreClusterSpec spec = cluster.spec().spec();
     return limiter
         .withPermit(() -> read(names, cluster, withSecrets))
-        .without(unwanted(names, spec), cluster.uid());
+        .withoutUnrequested(unrequestedObjectKeys(names, spec), cluster.uid());
   }
 
-  private static Set<ObjectView.Key> unwanted(ClusterNames names, StoreClusterSpec spec) {
+  private static Set<ObjectView.Key> unrequestedObjectKeys(ClusterNames names, StoreClusterSpec spec) {
     Set<ObjectView.Key> unwanted = new HashSet<>();
     if (!spec.wantedNetworkPolicy().wanted()) {
       unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.networkPolicy()));
-      unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.helperNetworkPolicy()));
+      unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.auxiliaryNetworkPolicy()));
     }
     Stream.of(Plane.values())
         .filter(plane -> plane.issuer(spec).isEmpty())
@@ -165,7 +165,7 @@ final class KubernetesReader {
     StoreClusterSpec spec = cluster.spec().spec();
     CompletableFuture<Optional<StatefulSet>> statefulSet = readAsync(() -> statefulSet(names));
     CompletableFuture<Optional<ConfigMap>> genesis =
-        statefulSet.thenApplyAsync(_ -> genesis(names), Thread::startVirtualThread);
+        statefulSet.thenApplyAsync(_ -> readGenesisConfigMap(names), Thread::startVirtualThread);
     CompletableFuture<Optional<List<TaskView>>> open =
         readAsync(() -> tasks(Optional.of(names.namespace())));
     CompletableFuture<List<Pod>> pods = readAsync(() -> pods(names));
@@ -178,16 +178,16 @@ final class KubernetesReader {
       Stream<String> ofUsers =
           spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
       others.addAll(
-          readAsync(secrets(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
-      others.addAll(readAsync(certificates(names), unreadable));
+          readAsync(secretReads(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
+      others.addAll(readAsync(certificateReads(names), unreadable));
     }
-    others.addAll(readAsync(helperReads(names, cluster), unreadable));
+    others.addAll(readAsync(auxiliaryObjectReads(names, cluster), unreadable));
     List<HasMetadata> readOthers = awaitExisting(others);
     // Read these after the Certificates, so that the Secret of a ready Certificate is seen.
     List<HasMetadata> sources =
         awaitExisting(
             readAsync(
-                secrets(names, CertificateSources.secretNames(names, spec).stream()), unreadable));
+                secretReads(names, CertificateSources.secretNames(names, spec).stream()), unreadable));
     boolean podsMissing =
         await(statefulSet)
             .filter(set -> set.getSpec().getReplicas() > await(pods).size())
@@ -303,7 +303,7 @@ final class KubernetesReader {
         .toList();
   }
 
-  private Optional<ConfigMap> genesis(ClusterNames names) {
+  private Optional<ConfigMap> readGenesisConfigMap(ClusterNames names) {
     return Optional.ofNullable(
         client.configMaps().inNamespace(names.namespace()).withName(names.genesisConfig()).get());
   }
@@ -329,14 +329,14 @@ final class KubernetesReader {
             read(
                 client.network().v1().networkPolicies().inNamespace(namespace),
                 names.networkPolicy()),
-        new ObjectView.Key(NETWORK_POLICY, names.helperNetworkPolicy()),
+        new ObjectView.Key(NETWORK_POLICY, names.auxiliaryNetworkPolicy()),
         () ->
             read(
                 client.network().v1().networkPolicies().inNamespace(namespace),
-                names.helperNetworkPolicy()));
+                names.auxiliaryNetworkPolicy()));
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> helperReads(
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> auxiliaryObjectReads(
       ClusterNames names, StoreClusterView cluster) {
     Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> reads = new HashMap<>();
     BiConsumer<Class<? extends HasMetadata>, String> add =
@@ -344,25 +344,25 @@ final class KubernetesReader {
             reads.put(
                 new ObjectView.Key(HasMetadata.getKind(kind), name),
                 () -> read(client.resources(kind).inNamespace(names.namespace()), name));
-    if (AuxiliaryReader.backsUp(cluster)) {
+    if (AuxiliaryReader.usesBackupAgent(cluster)) {
       add.accept(Deployment.class, AuxiliaryPod.BACKUP.objectName(names));
       add.accept(Service.class, AuxiliaryPod.BACKUP.objectName(names));
     }
     // Always read the restore Service, because the status does not record a restore that is staging
     // or was rejected.
     add.accept(Service.class, AuxiliaryPod.RESTORE.objectName(names));
-    if (AuxiliaryReader.imports(cluster)) {
+    if (AuxiliaryReader.usesImporter(cluster)) {
       Stream.of(Deployment.class, Service.class, PersistentVolumeClaim.class)
           .forEach(kind -> add.accept(kind, AuxiliaryPod.IMPORT.objectName(names)));
     }
-    if (AuxiliaryReader.replicates(cluster)) {
+    if (AuxiliaryReader.usesReplicator(cluster)) {
       add.accept(Deployment.class, AuxiliaryPod.REPLICATOR.objectName(names));
       add.accept(Service.class, AuxiliaryPod.REPLICATOR.objectName(names));
     }
     return reads;
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificates(ClusterNames names) {
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificateReads(ClusterNames names) {
     return Stream.of(Plane.values())
         .map(plane -> plane.issuedName(names))
         .collect(
@@ -377,7 +377,7 @@ final class KubernetesReader {
                             name)));
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> secrets(
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> secretReads(
       ClusterNames names, Stream<String> secrets) {
     return secrets.collect(
         Collectors.toMap(

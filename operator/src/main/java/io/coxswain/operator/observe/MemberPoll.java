@@ -117,7 +117,7 @@ public final class MemberPoll {
   }
 
   /// Placeholder results for members that are not polled.
-  static SortedMap<String, Answer<MemberReport>> skip(Collection<String> pods, String why) {
+  static SortedMap<String, Answer<MemberReport>> notPolledResults(Collection<String> pods, String why) {
     SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
     pods.forEach(pod -> answers.put(pod, new Answer.NotAsked<>(why)));
     return answers;
@@ -125,7 +125,7 @@ public final class MemberPoll {
 
   /// Finds the leader of the highest term and tries to confirm it with a linearizable read. The
   /// read detects a leader that does not know yet that it was deposed.
-  Optional<LeaderView> leader(
+  Optional<LeaderView> findLeader(
       SortedMap<String, Answer<MemberReport>> answers,
       SortedMap<String, PodView> pods,
       Known known,
@@ -151,8 +151,8 @@ public final class MemberPoll {
         name,
         report,
         confirmed.isPresent(),
-        confirmed.flatMap(_ -> auth(report, confirmed, known)),
-        confirmed.flatMap(_ -> tenants(report, confirmed)));
+        confirmed.flatMap(_ -> fetchAuthState(report, confirmed, known)),
+        confirmed.flatMap(_ -> fetchTenants(report, confirmed)));
   }
 
   Optional<Endpoint> endpoint(StoreAccess access, PodView pod) {
@@ -172,7 +172,7 @@ public final class MemberPoll {
   }
 
   /// Fetches the users and roles only if their summary has changed, because there may be many.
-  private Optional<AuthState> auth(MemberReport report, Optional<Endpoint> endpoint, Known known) {
+  private Optional<AuthState> fetchAuthState(MemberReport report, Optional<Endpoint> endpoint, Known known) {
     Optional<AuthState.Summary> now = report.auth();
     return now.equals(Optional.of(AuthState.Summary.UNTOUCHED))
         ? Optional.of(AuthState.UNTOUCHED)
@@ -187,7 +187,7 @@ public final class MemberPoll {
   }
 
   /// Fetches the tenants only if the leader reports that there are some.
-  private Optional<List<Tenant>> tenants(MemberReport report, Optional<Endpoint> endpoint) {
+  private Optional<List<Tenant>> fetchTenants(MemberReport report, Optional<Endpoint> endpoint) {
     return report.hasTenants()
         ? endpoint.flatMap(member -> clientFor(report).listTenants(member).response())
         : Optional.of(List.of());

@@ -91,7 +91,7 @@ public final class NodeWatch implements AutoCloseable {
     }
     try {
       return affinities.computeIfAbsent(
-          claim.getMetadata().getUid() + " " + volume, _ -> read(claim, volume));
+          claim.getMetadata().getUid() + " " + volume, _ -> readNodeAffinity(claim, volume));
     } catch (KubernetesClientException failed) {
       LOG.debug("cannot read a PersistentVolume until the next reconcile", failed);
       return Optional.empty();
@@ -99,7 +99,7 @@ public final class NodeWatch implements AutoCloseable {
   }
 
   /// A missing permission yields an empty result, which is cached. Any other failure is thrown.
-  private Optional<VolumePlace> read(PersistentVolumeClaim claim, String volume) {
+  private Optional<VolumePlace> readNodeAffinity(PersistentVolumeClaim claim, String volume) {
     try {
       return Optional.ofNullable(client.persistentVolumes().withName(volume).get())
           .flatMap(found -> VolumePlace.of(claim, found));

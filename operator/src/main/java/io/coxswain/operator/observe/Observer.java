@@ -46,7 +46,7 @@ public abstract class Observer {
   /// Like [#readLive], but leaves out the objects.
   abstract Optional<RecentReads.Found> readResource(ClusterNames names);
 
-  abstract StoreClusterView cluster(ClusterNames names, UntypedStoreCluster cluster);
+  abstract StoreClusterView parseCluster(ClusterNames names, UntypedStoreCluster cluster);
 
   abstract Map<String, NodeView> nodes();
 
@@ -65,7 +65,7 @@ public abstract class Observer {
     return recent
         .get(names, upMillis.getAsLong())
         .or(() -> read(names))
-        .map(found -> view(names, found, memory.apply(found.cluster().uid())));
+        .map(found -> buildView(names, found, memory.apply(found.cluster().uid())));
   }
 
   private Optional<RecentReads.Found> read(ClusterNames names) {
@@ -98,23 +98,23 @@ public abstract class Observer {
 
   /// Updates the cached StoreCluster after the operator has written only its status.
   public void onStatusWritten(ClusterNames names, UntypedStoreCluster now) {
-    recent.onStatusWritten(names, cluster(names, now));
+    recent.onStatusWritten(names, parseCluster(names, now));
   }
 
   /// Observes only the StoreCluster, which works even when its other objects cannot be read.
   /// Returns empty if it is deleted or being deleted.
   public Optional<ClusterView> observeResourceOnly(ClusterNames names) {
-    return readResource(names).map(found -> view(names, found, ClusterMemory.EMPTY));
+    return readResource(names).map(found -> buildView(names, found, ClusterMemory.EMPTY));
   }
 
-  ClusterView view(ClusterNames names, RecentReads.Found found, ClusterMemory memory) {
+  ClusterView buildView(ClusterNames names, RecentReads.Found found, ClusterMemory memory) {
     StoreClusterView cluster = found.cluster();
     OwnedObjects owned = found.ownedObjects();
     StoreAccess access = StoreAccess.of(names, owned.secrets());
     TimingStatus timing = cluster.status().timing();
     SortedMap<String, Answer<MemberReport>> answers =
-        stopsForRestore(found)
-            ? MemberPoll.skip(owned.pods().keySet(), "it is stopping for a restore")
+        isStoppingForRestore(found)
+            ? MemberPoll.notPolledResults(owned.pods().keySet(), "it is stopping for a restore")
             : members.poll(
                 owned.pods().values(), access, timing == null ? 0 : timing.electionMillis());
     boolean hasSite = cluster.spec().spec().site() != null;
@@ -147,7 +147,7 @@ public abstract class Observer {
             .leader(
                 hasSite
                     ? Optional.empty()
-                    : members.leader(
+                    : members.findLeader(
                         answers,
                         owned.pods(),
                         MemberPoll.Known.of(cluster.annotations(), cluster.status(), memory),
@@ -156,12 +156,12 @@ public abstract class Observer {
             .helpers(withReports(owned.helpers()))
             .sites(SitesView.NONE)
             .build();
-    return hasSite ? SitePoll.complete(members, local, owned.minAvailable()) : local;
+    return hasSite ? SitePoll.addLeaderAndSites(members, local, owned.minAvailable()) : local;
   }
 
   /// Members that are stopping for a restore are not polled. A request to a pod that has just lost
   /// its network waits for its whole deadline, and would prolong the outage.
-  private static boolean stopsForRestore(RecentReads.Found found) {
+  private static boolean isStoppingForRestore(RecentReads.Found found) {
     RestoreStatus restore = found.cluster().status().restore();
     return restore != null
         && restore.phase() == RestoreStatus.Phase.RUNNING

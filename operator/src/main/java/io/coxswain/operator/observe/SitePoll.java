@@ -45,7 +45,7 @@ final class SitePoll {
   /// Adds the leader and the other sites to a view that has the responses of its own pods.
   ///
   /// @param minAvailable see [SitesView]
-  static ClusterView complete(
+  static ClusterView addLeaderAndSites(
       MemberPoll members, ClusterView local, Optional<Integer> minAvailable) {
     return new SitePoll(members, local).poll(minAvailable);
   }
@@ -60,13 +60,13 @@ final class SitePoll {
     List<Responder> responders = new ArrayList<>(localResponders());
     Round round =
         pollWith(Optional.ofNullable(view.secrets().get(view.names().peerSecret())), responders);
-    Optional<SecretView> invitation =
+    Optional<SecretView> joinSecret =
         CertificateSources.joinSecret(view.spec()).map(view.sources().secrets()::get);
-    boolean invited = false;
-    if (round.remote().isEmpty() && invitation.isPresent()) {
-      Round second = pollWith(invitation, responders);
-      invited = !second.remote().isEmpty();
-      round = invited ? second : round;
+    boolean usedJoinSecret = false;
+    if (round.remote().isEmpty() && joinSecret.isPresent()) {
+      Round second = pollWith(joinSecret, responders);
+      usedJoinSecret = !second.remote().isEmpty();
+      round = usedJoinSecret ? second : round;
     }
     responders.addAll(round.remote());
 
@@ -74,7 +74,7 @@ final class SitePoll {
         responders.stream()
             .filter(one -> one.report().raft().leading())
             .max(Comparator.comparing(Responder::report, known.leaderOrder()));
-    Optional<SiteRecord> confirmed = leader.flatMap(this::confirm);
+    Optional<SiteRecord> confirmed = leader.flatMap(this::readConfirmedRecord);
     Optional<SiteRecord> record =
         confirmed.or(() ->
             responders.stream()
@@ -85,12 +85,12 @@ final class SitePoll {
             record,
             round.answers(),
             leader.filter(Responder::remote).map(Responder::endpoint),
-            invited,
+            usedJoinSecret,
             minAvailable);
     ClusterView leaderless = view.withLeader(Optional.empty()).withSites(sites);
     // If the site's name is taken, report no leader. Otherwise the members of another StoreCluster
     // would be mistaken for this one's.
-    return SiteConflicts.nameTaken(leaderless).isPresent()
+    return SiteConflicts.describeNameConflict(leaderless).isPresent()
         ? leaderless
         : leaderless.withLeader(
             leader.map(one ->
@@ -158,7 +158,7 @@ final class SitePoll {
     urls.stream()
         .filter(url -> !round.answers().containsKey(url))
         .forEach(url ->
-            StoreAccess.peer(url, certificate).ifPresent(endpoint -> endpoints.put(url, endpoint)));
+            StoreAccess.peerEndpoint(url, certificate).ifPresent(endpoint -> endpoints.put(url, endpoint)));
     members
         .pollPeers(endpoints, electionMillis)
         .forEach((url, received) -> {
@@ -196,7 +196,7 @@ final class SitePoll {
   }
 
   /// Returns the current site record, or empty unless a quorum still follows this leader.
-  private Optional<SiteRecord> confirm(Responder leader) {
+  private Optional<SiteRecord> readConfirmedRecord(Responder leader) {
     MemberReport report = leader.report();
     if (report.featureLevel().supported() < SiteRecord.FEATURE_LEVEL) {
       return Optional.of(report.forSites().record())

@@ -38,7 +38,7 @@ final class SpecFieldsReader {
                 service -> Views.owner(service).equals(Optional.of(cluster.getMetadata().getUid())))
             .findFirst()
             .flatMap(service ->
-                Views.entry(
+                Views.mapValue(
                     service.getMetadata().getAnnotations(), ClusterNames.SPEC_FIELDS_ANNOTATION))
             .flatMap(SpecFieldsReader::parse)
             .orElse(SpecFields.NONE);

@@ -52,18 +52,18 @@ final class Views {
         set.getMetadata().getUid(),
         set.getMetadata().getResourceVersion(),
         set.getSpec().getReplicas(),
-        entry(set.getMetadata().getAnnotations(), ClusterNames.MADE_FROM_ANNOTATION),
+        mapValue(set.getMetadata().getAnnotations(), ClusterNames.MADE_FROM_ANNOTATION),
         template(template.orElse(null)),
         ContainerMark.container(set).map(Container::getImage).orElse(""),
-        entry(template.orElse(null), ClusterNames.CONTAINER_ANNOTATION)
+        mapValue(template.orElse(null), ClusterNames.CONTAINER_ANNOTATION)
             .filter(given -> !ContainerMark.current(set).equals(Optional.of(given)))
             .isPresent(),
         ContainerMark.container(set).stream()
             .flatMap(container -> container.getEnv().stream())
             .anyMatch(variable -> variable.getName().equals(ClusterNames.STAGED_VARIABLE)),
-        entry(set.getMetadata().getAnnotations(), ClusterNames.VOLUMES_ANNOTATION),
+        mapValue(set.getMetadata().getAnnotations(), ClusterNames.VOLUMES_ANNOTATION),
         claim.map(PersistentVolumeClaimSpec::getStorageClassName),
-        claim.map(VolumeViews::requested).orElse(0L),
+        claim.map(VolumeViews::requestedBytes).orElse(0L),
         set.getMetadata().getDeletionTimestamp() != null);
   }
 
@@ -92,9 +92,9 @@ final class Views {
   private static TemplateMark template(
       @org.jspecify.annotations.Nullable Map<String, String> annotations) {
     return new TemplateMark(
-        entry(annotations, ClusterNames.REVISION_ANNOTATION).orElse(""),
-        entry(annotations, ClusterNames.RESTARTED_AT_ANNOTATION).orElse(""),
-        entry(annotations, ClusterNames.TRANSPORT_ANNOTATION)
+        mapValue(annotations, ClusterNames.REVISION_ANNOTATION).orElse(""),
+        mapValue(annotations, ClusterNames.RESTARTED_AT_ANNOTATION).orElse(""),
+        mapValue(annotations, ClusterNames.TRANSPORT_ANNOTATION)
             .flatMap(Views::transport)
             .orElse(Transport.PLAINTEXT));
   }
@@ -117,9 +117,9 @@ final class Views {
         object.getMetadata().getName(),
         object.getMetadata().getUid(),
         object.getMetadata().getResourceVersion(),
-        owner(object).or(() -> retainedFor(object)),
+        owner(object).or(() -> retainedSecretOwnerUid(object)),
         isOrphan(names, object.getMetadata()),
-        entry(object.getMetadata().getAnnotations(), hashAnnotation),
+        mapValue(object.getMetadata().getAnnotations(), hashAnnotation),
         arguments(object));
   }
 
@@ -147,9 +147,9 @@ final class Views {
         : List.of();
   }
 
-  private static Optional<String> retainedFor(HasMetadata object) {
+  private static Optional<String> retainedSecretOwnerUid(HasMetadata object) {
     return object instanceof Secret
-        ? entry(object.getMetadata().getLabels(), ClusterNames.OWNER_UID_LABEL)
+        ? mapValue(object.getMetadata().getLabels(), ClusterNames.OWNER_UID_LABEL)
         : Optional.empty();
   }
 
@@ -157,7 +157,7 @@ final class Views {
   /// the clusters `config` and `config-client` both need a Secret `config-client-ca`.
   private static boolean isOrphan(ClusterNames names, ObjectMeta metadata) {
     return Optional.ofNullable(metadata.getOwnerReferences()).orElse(List.of()).isEmpty()
-        && entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL)
+        && mapValue(metadata.getLabels(), ClusterNames.CLUSTER_LABEL)
             .equals(Optional.of(names.name()));
   }
 
@@ -165,9 +165,9 @@ final class Views {
     Map<String, String> annotations = cluster.getMetadata().getAnnotations();
     return new UserAnnotations(
         // Normalize the ID to the format of MemberId, wherever the user copied it from.
-        entry(annotations, ClusterNames.ACCEPT_CLUSTER_ID_ANNOTATION)
+        mapValue(annotations, ClusterNames.ACCEPT_CLUSTER_ID_ANNOTATION)
             .map(id -> id.strip().toLowerCase(Locale.ROOT).replaceFirst("^(0x)?0*(?=.)", "")),
-        entry(annotations, ClusterNames.RESTART_ANNOTATION));
+        mapValue(annotations, ClusterNames.RESTART_ANNOTATION));
   }
 
   static Optional<String> owner(HasMetadata object) {
@@ -177,13 +177,13 @@ final class Views {
         .findFirst();
   }
 
-  static Optional<String> entry(
+  static Optional<String> mapValue(
       @org.jspecify.annotations.Nullable Map<String, String> map, String key) {
     return map == null ? Optional.empty() : Optional.ofNullable(map.get(key));
   }
 
   /// @param others the cluster's objects, including its Certificates
-  static CertificateSources sources(List<HasMetadata> secrets, List<HasMetadata> others) {
+  static CertificateSources certificateSources(List<HasMetadata> secrets, List<HasMetadata> others) {
     Map<String, String> pending = new HashMap<>();
     for (HasMetadata object : others) {
       if (object instanceof CertManagerCertificate certificate) {

@@ -36,7 +36,7 @@ final class VolumeViews {
   static VolumeView of(
       ClusterNames names, PersistentVolumeClaim claim, Optional<VolumePlace> place) {
     ObjectMeta metadata = claim.getMetadata();
-    Optional<String> owner = Views.entry(metadata.getLabels(), ClusterNames.OWNER_UID_LABEL);
+    Optional<String> owner = Views.mapValue(metadata.getLabels(), ClusterNames.OWNER_UID_LABEL);
     return new VolumeView(
         metadata.getName(),
         metadata.getUid(),
@@ -47,14 +47,14 @@ final class VolumeViews {
             .map(uids -> List.of(uids.split(",", -1)))
             .orElse(List.of()),
         annotation(claim, ClusterNames.SUCCEEDED_TASKS_ANNOTATION).orElse("").lines().toList(),
-        owner.isEmpty() && Views.entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
+        owner.isEmpty() && Views.mapValue(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
         annotation(claim, ClusterNames.MEMBER_ID_ANNOTATION),
         annotation(claim, ClusterNames.CLUSTER_ID_ANNOTATION),
         annotation(claim, ClusterNames.TRANSPORT_ANNOTATION).flatMap(Views::transport),
         annotation(claim, ClusterNames.VOLUMES_ANNOTATION),
         Optional.ofNullable(claim.getSpec().getStorageClassName()),
-        requested(claim.getSpec()),
-        storage(status(claim).map(PersistentVolumeClaimStatus::getCapacity)),
+        requestedBytes(claim.getSpec()),
+        storageBytes(status(claim).map(PersistentVolumeClaimStatus::getCapacity)),
         expansion(claim),
         place,
         Optional.ofNullable(metadata.getOwnerReferences()).orElse(List.of()).stream()
@@ -63,20 +63,20 @@ final class VolumeViews {
         Optional.ofNullable(metadata.getDeletionTimestamp()).map(Instant::parse));
   }
 
-  static long requested(PersistentVolumeClaimSpec claim) {
-    return storage(
+  static long requestedBytes(PersistentVolumeClaimSpec claim) {
+    return storageBytes(
         Optional.ofNullable(claim.getResources()).map(resources -> resources.getRequests()));
   }
 
   private static VolumeExpansion expansion(PersistentVolumeClaim claim) {
     return new VolumeExpansion(
-        annotation(claim, ClusterNames.EXPANDED_AT_ANNOTATION).flatMap(VolumeViews::instant),
+        annotation(claim, ClusterNames.EXPANDED_AT_ANNOTATION).flatMap(VolumeViews::parseInstant),
         annotation(claim, ClusterNames.EXPANDED_POD_ANNOTATION),
         condition(claim, "FileSystemResizePending")
             .map(PersistentVolumeClaimCondition::getLastTransitionTime)
-            .flatMap(VolumeViews::instant),
+            .flatMap(VolumeViews::parseInstant),
         status(claim)
-            .flatMap(status -> Views.entry(status.getAllocatedResourceStatuses(), STORAGE))
+            .flatMap(status -> Views.mapValue(status.getAllocatedResourceStatuses(), STORAGE))
             .filter(INFEASIBLE::contains)
             .isPresent(),
         condition(claim, "ControllerResizeError")
@@ -97,11 +97,11 @@ final class VolumeViews {
   }
 
   private static Optional<String> annotation(PersistentVolumeClaim claim, String key) {
-    return Views.entry(claim.getMetadata().getAnnotations(), key);
+    return Views.mapValue(claim.getMetadata().getAnnotations(), key);
   }
 
   /// Anyone can edit an annotation, so text that is not a timestamp counts as absent.
-  private static Optional<Instant> instant(String text) {
+  private static Optional<Instant> parseInstant(String text) {
     try {
       return Optional.of(Instant.parse(text));
     } catch (DateTimeParseException _) {
@@ -109,7 +109,7 @@ final class VolumeViews {
     }
   }
 
-  private static long storage(Optional<Map<String, Quantity>> amounts) {
+  private static long storageBytes(Optional<Map<String, Quantity>> amounts) {
     return amounts
         .flatMap(found -> Optional.ofNullable(found.get(STORAGE)))
         .map(quantity -> quantity.getNumericalAmount().longValue())

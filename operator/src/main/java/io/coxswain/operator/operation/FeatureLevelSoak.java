@@ -33,18 +33,18 @@ public final class FeatureLevelSoak {
   /// check fails.
   public static Optional<Integer> dueLevel(ClusterView view) {
     boolean soaked =
-        start(view)
-            .flatMap(start -> end(view, start))
+        recordedStartTime(view)
+            .flatMap(start -> endTime(view, start))
             .filter(end -> !view.now().isBefore(end))
             .isPresent();
-    return soaked && obstacle(view).isEmpty() ? nextLevel(view) : Optional.empty();
+    return soaked && unmetCondition(view).isEmpty() ? nextLevel(view) : Optional.empty();
   }
 
   /// Whether the status records that the level is being raised. The operator requests the raise
   /// only after that, so that it refuses a rollback even if the response is lost and the leader
   /// becomes unavailable.
-  public static boolean isAnnounced(ClusterView view) {
-    return FeatureLevels.recorded(view)
+  public static boolean isRaiseRecorded(ClusterView view) {
+    return FeatureLevels.recordedLevel(view)
         .filter(level -> Boolean.TRUE.equals(level.raising()))
         .isPresent();
   }
@@ -59,12 +59,12 @@ public final class FeatureLevelSoak {
     if (view.unexpectedClusterId().isPresent() || (!hasLeader && before.isEmpty())) {
       return before.orElse(null);
     }
-    Optional<Instant> start = start(view).or(() -> newStart(view));
-    Optional<Instant> end = start.flatMap(since -> end(view, since));
-    boolean raising = hasLeader ? dueLevel(view).isPresent() : isAnnounced(view);
+    Optional<Instant> start = recordedStartTime(view).or(() -> newStartTime(view));
+    Optional<Instant> end = start.flatMap(since -> endTime(view, since));
+    boolean raising = hasLeader ? dueLevel(view).isPresent() : isRaiseRecorded(view);
     return FeatureLevelStatusBuilder.builder()
-        .current(FeatureLevels.inForce(view).orElse(null))
-        .supported(FeatureLevels.supported(view).orElse(null))
+        .current(FeatureLevels.activeLevel(view).orElse(null))
+        .supported(FeatureLevels.supportedLevel(view).orElse(null))
         .supportedSince(start.map(Operations::timestamp).orElse(null))
         .raiseAt(end.map(Operations::timestamp).orElse(null))
         .raising(raising ? true : null)
@@ -74,13 +74,13 @@ public final class FeatureLevelSoak {
 
   /// A level above the one in force that all members support.
   private static Optional<Integer> nextLevel(ClusterView view) {
-    return FeatureLevels.inForce(view)
-        .flatMap(current -> FeatureLevels.supported(view).filter(supported -> supported > current));
+    return FeatureLevels.activeLevel(view)
+        .flatMap(current -> FeatureLevels.supportedLevel(view).filter(supported -> supported > current));
   }
 
   /// The start time of the soak from the status; empty if the soak must start again.
-  private static Optional<Instant> start(ClusterView view) {
-    return FeatureLevels.recorded(view)
+  private static Optional<Instant> recordedStartTime(ClusterView view) {
+    return FeatureLevels.recordedLevel(view)
         .filter(level -> nextLevel(view).filter(next -> next.equals(level.supported())).isPresent())
         .filter(_ -> !isInterrupted(view))
         .map(FeatureLevelStatus::supportedSince)
@@ -88,18 +88,18 @@ public final class FeatureLevelSoak {
   }
 
   /// The start of a new soak, rounded up because the status holds whole seconds.
-  private static Optional<Instant> newStart(ClusterView view) {
+  private static Optional<Instant> newStartTime(ClusterView view) {
     return nextLevel(view)
-        .filter(_ -> !isInterrupted(view) && isUpdated(view))
+        .filter(_ -> !isInterrupted(view) && allMembersUpdated(view))
         .map(_ -> view.now().plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS));
   }
 
-  private static Optional<Instant> end(ClusterView view, Instant start) {
-    return soak(view).map(start::plus);
+  private static Optional<Instant> endTime(ClusterView view, Instant start) {
+    return soakDuration(view).map(start::plus);
   }
 
   /// The configured soak time; empty if the level must never be raised.
-  private static Optional<Duration> soak(ClusterView view) {
+  private static Optional<Duration> soakDuration(ClusterView view) {
     String soak = view.spec().wantedUpdate().featureLevelSoak();
     return UpdateSpec.NEVER.equals(soak)
         ? Optional.empty()
@@ -118,27 +118,27 @@ public final class FeatureLevelSoak {
   /// differ from the running version.
   private static Optional<String> olderVersion(ClusterView view) {
     return Optional.ofNullable(view.status().version())
-        .map(present -> WantedVersion.inImage(WantedVersion.of(view.spec(), present)))
+        .map(present -> WantedVersion.imageVersion(WantedVersion.of(view.spec(), present)))
         .filter(version ->
             Release.parse(version)
                 .flatMap(release -> nextLevel(view).filter(release::lacksFeatureLevel))
                 .isPresent());
   }
 
-  private static boolean isUpdated(ClusterView view) {
+  private static boolean allMembersUpdated(ClusterView view) {
     return Rollout.of(view).isComplete() && FeatureLevels.allRespond(view);
   }
 
   /// The unmet condition for raising the level after the soak. The texts name no member, so that
   /// the status rarely changes.
-  private static Optional<String> obstacle(ClusterView view) {
+  private static Optional<String> unmetCondition(ClusterView view) {
     if (view.spec().changesStopped()) {
       return Optional.of("spec.paused is false");
     }
     if (!view.specProblems().isEmpty()) {
       return Optional.of("the spec is valid");
     }
-    if (!SiteOwner.isHere(view)) {
+    if (!SiteOwner.isThisSite(view)) {
       return Optional.of(SiteOwner.describe(view) + " raises it");
     }
     if (!Sites.unmanagedMembers(view).isEmpty()) {
@@ -151,8 +151,8 @@ public final class FeatureLevelSoak {
         Health.of(view).filter(Health::allVotersHealthy).isPresent()
             && view.membersByPod().keySet().stream().allMatch(view::isReady)
             && view.votersHealthyFor(view.spec().wantedUpdate().stable());
-    boolean idle = view.status().operation() == null && Restores.running(view).isEmpty();
-    return healthy && idle && isUpdated(view)
+    boolean idle = view.status().operation() == null && Restores.runningRestore(view).isEmpty();
+    return healthy && idle && allMembersUpdated(view)
         ? Optional.empty()
         : Optional.of("all members are up to date and healthy");
   }
@@ -163,7 +163,7 @@ public final class FeatureLevelSoak {
       return "the level is not raised to %d because the spec asks for version %s"
           .formatted(level, older.get());
     }
-    if (soak(view).isEmpty()) {
+    if (soakDuration(view).isEmpty()) {
       return "the level is not raised to %d because spec.update.featureLevelSoak is Never"
           .formatted(level);
     }
@@ -175,6 +175,6 @@ public final class FeatureLevelSoak {
         ? "the level is raised to %d at %s, which rules out a rollback"
             .formatted(level, Operations.timestamp(end.get()))
         : "the soak time is over; the level is raised to %d %s"
-            .formatted(level, obstacle(view).map("when %s"::formatted).orElse("next"));
+            .formatted(level, unmetCondition(view).map("when %s"::formatted).orElse("next"));
   }
 }

@@ -23,7 +23,7 @@ public final class FreshVolume {
   /// The next step in replacing the volume.
   ///
   /// @param why the message for the deletion of the old PVC
-  public static Decision next(ClusterView view, VolumeView old, Reason reason, String why) {
+  public static Decision planNextStep(ClusterView view, VolumeView old, Reason reason, String why) {
     if (!old.deleting()) {
       return new Decision.Act(new Step.DeleteVolume(old), reason, why);
     }

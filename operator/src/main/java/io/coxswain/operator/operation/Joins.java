@@ -41,7 +41,7 @@ public final class Joins {
     int count = before == null ? 1 : before.count() + 1;
     String why = failureReason(view, join.member());
     return join.withAttempts(0)
-        .withLeaving(Removals.withVolume(view, join.member(), learner.memberId()))
+        .withLeaving(Removals.leavingWithVolume(view, join.member(), learner.memberId()))
         .withFailedJoins(
             new FailedJoins(
                 count,

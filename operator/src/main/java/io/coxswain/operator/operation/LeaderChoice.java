@@ -62,7 +62,7 @@ public final class LeaderChoice {
             .flatMap(leader -> leader.report().tuning())
             .map(Tuning::unfit)
             .orElse(List.of());
-    if (Stream.concat(unfit.stream(), SickMembers.ineligible(view).stream())
+    if (Stream.concat(unfit.stream(), SickMembers.ineligibleToLead(view).stream())
         .map(situation::podOf)
         .anyMatch(pod::equals)) {
       found.add(Objection.UNFIT);

@@ -26,7 +26,7 @@ public final class LeaderTransfer {
   /// Plans a transfer to the best healthy voter, or a wait if there is none.
   ///
   /// @param upcomingEvent what will happen to the leader, such as `it is removed`
-  public static Decision from(
+  public static Decision planAwayFrom(
       Situation situation, MemberId leader, Reason reason, String upcomingEvent) {
     // A leaving site prefers a remote successor, because a local one would have to transfer again.
     Optional<MemberId> successor =
@@ -56,7 +56,7 @@ public final class LeaderTransfer {
   /// The best local successor among the members that match `eligible`.
   public static Optional<MemberId> localSuccessor(
       Situation situation, Predicate<MemberId> eligible) {
-    Set<MemberId> ineligible = SickMembers.ineligible(situation.view());
+    Set<MemberId> ineligible = SickMembers.ineligibleToLead(situation.view());
     return situation
         .health()
         .flatMap(health ->
@@ -67,23 +67,23 @@ public final class LeaderTransfer {
                         && !isLeaving(situation, other)
                         && !ineligible.contains(other)
                         && eligible.test(other),
-                preference(situation)));
+                successorOrder(situation)));
   }
 
   private static Optional<MemberId> remoteSuccessor(Situation situation) {
     ClusterView view = situation.view();
     Set<MemberId> candidates =
-        view.membersElsewhere().stream()
+        view.nonLocalMembers().stream()
             .filter(MemberReport.Listed::canLead)
             .map(MemberReport.Listed::memberId)
-            .filter(Predicate.not(SickMembers.ineligible(view)::contains))
+            .filter(Predicate.not(SickMembers.ineligibleToLead(view)::contains))
             .filter(id -> view.sites().report(id).isPresent())
             .collect(Collectors.toSet());
     return situation
         .health()
         .flatMap(health ->
             health.bestSuccessor(
-                view.confirmedLeader().orElseThrow(), candidates::contains, preference(situation)));
+                view.confirmedLeader().orElseThrow(), candidates::contains, successorOrder(situation)));
   }
 
   private static boolean isLeaving(Situation situation, MemberId member) {
@@ -91,16 +91,16 @@ public final class LeaderTransfer {
     return operation != null && Removals.isLeaving(operation, member);
   }
 
-  private static Comparator<MemberId> preference(Situation situation) {
+  private static Comparator<MemberId> successorOrder(Situation situation) {
     return Comparator.<MemberId>comparingInt(
             id -> LeaderChoice.weight(LeaderChoice.objectionsTo(situation, situation.podOf(id))))
         .thenComparing(
-            id -> warmingUp(situation, id).orElse(ChronoUnit.FOREVER.getDuration()),
+            id -> uptimeIfWarmingUp(situation, id).orElse(ChronoUnit.FOREVER.getDuration()),
             Comparator.reverseOrder());
   }
 
   /// The member's uptime, if its JIT warm-up is running.
-  static Optional<Duration> warmingUp(Situation situation, MemberId member) {
+  static Optional<Duration> uptimeIfWarmingUp(Situation situation, MemberId member) {
     return situation.view().report(situation.podOf(member)).flatMap(MemberReport::warmingUp);
   }
 }

@@ -61,7 +61,7 @@ public final class Operations {
     }
     String pod = operation.member();
     Optional<Integer> ordinal = view.names().ordinal(pod);
-    boolean wanted = ordinal.filter(o -> o < VolumeMigration.wantedMembers(view)).isPresent();
+    boolean wanted = ordinal.filter(o -> o < VolumeMigration.desiredMemberCount(view)).isPresent();
     Optional<MemberReport.Listed> listed = Optional.ofNullable(view.membersByPod().get(pod));
     return switch (operation.type()) {
       case ADD_MEMBER ->
@@ -72,7 +72,7 @@ public final class Operations {
               || view.isReady(pod); // The member's disk was repaired.
       case REPLACE_ON_REQUEST ->
           listed.filter(member -> Removals.isLeaving(operation, member.memberId())).isEmpty()
-              || isWithdrawn(view, operation);
+              || isTaskGone(view, operation);
       case MIGRATE_VOLUME ->
           listed.filter(member -> Removals.isLeaving(operation, member.memberId())).isEmpty()
               || !VolumeMigration.isDue(view); // The spec change was reverted.
@@ -80,13 +80,13 @@ public final class Operations {
   }
 
   /// Whether the StoreTask behind an operation is known to be gone.
-  private static boolean isWithdrawn(ClusterView view, OperationStatus operation) {
+  private static boolean isTaskGone(ClusterView view, OperationStatus operation) {
     return view.tasks()
-        .filter(tasks -> tasks.stream().noneMatch(task -> requests(task, operation)))
+        .filter(tasks -> tasks.stream().noneMatch(task -> isTaskForOperation(task, operation)))
         .isPresent();
   }
 
-  private static boolean requests(TaskView task, OperationStatus operation) {
+  private static boolean isTaskForOperation(TaskView task, OperationStatus operation) {
     return Optional.ofNullable(task.status().begun())
         .map(StoreTaskStatus.Begun::memberId)
         .filter(member ->
@@ -103,14 +103,14 @@ public final class Operations {
         .filter(entry -> entry.getValue().learner())
         .map(Map.Entry::getKey)
         .filter(
-            pod -> view.names().ordinal(pod).orElseThrow() < VolumeMigration.wantedMembers(view))
+            pod -> view.names().ordinal(pod).orElseThrow() < VolumeMigration.desiredMemberCount(view))
         .findFirst()
         .map(pod -> begin(view, OperationStatus.Type.ADD_MEMBER, pod, null));
   }
 
   private static OperationStatus withProgress(
       ClusterView view, OperationStatus operation, Decision decision) {
-    String step = step(view, operation);
+    String step = currentStepName(view, operation);
     boolean tried = decision instanceof Decision.Act act && isPartOf(act.step(), operation);
     int attempts = step.equals(operation.step()) ? operation.attempts() : 0;
     return operation
@@ -168,7 +168,7 @@ public final class Operations {
     };
   }
 
-  private static String step(ClusterView view, OperationStatus operation) {
+  private static String currentStepName(ClusterView view, OperationStatus operation) {
     Optional<MemberReport.Listed> listed =
         Optional.ofNullable(view.membersByPod().get(operation.member()));
     return switch (operation.type()) {

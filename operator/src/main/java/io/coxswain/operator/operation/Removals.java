@@ -19,7 +19,7 @@ public final class Removals {
   private Removals() {}
 
   /// The record to write before a removal that also deletes the member's PVC.
-  public static Leaving withVolume(ClusterView view, String pod, MemberId member) {
+  public static Leaving leavingWithVolume(ClusterView view, String pod, MemberId member) {
     return new Leaving(
         member.toString(),
         Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
@@ -41,7 +41,7 @@ public final class Removals {
   ///
   /// @param intent the operation to record in the status
   /// @param why the end of the message, such as `it will rejoin with a new volume`
-  public static Decision next(
+  public static Decision planNextStep(
       Situation situation, OperationStatus intent, Reason reason, String why) {
     ClusterView view = situation.view();
     String pod = intent.member();
@@ -53,7 +53,7 @@ public final class Removals {
           "preparing to remove %s: %s".formatted(pod, why));
     }
     return view.confirmedLeader().orElseThrow().report().memberId().equals(id)
-        ? LeaderTransfer.from(situation, id, reason, "it is removed")
+        ? LeaderTransfer.planAwayFrom(situation, id, reason, "it is removed")
         : new Decision.Act(
             new Step.RemoveMember(pod, id, view.membership().orElseThrow().index()),
             reason,

@@ -27,8 +27,8 @@ public final class Restarts {
   private Restarts() {}
 
   /// Why no healthy member may restart now.
-  public static Optional<String> obstacle(Situation situation) {
-    return StabilityGate.of(situation, "the next member restarts")
+  public static Optional<String> reasonToWait(Situation situation) {
+    return StabilityGate.checkForDisruption(situation, "the next member restarts")
         .or(() -> {
           Health health = situation.health().orElseThrow();
           int voters = health.voterCount();
@@ -40,11 +40,11 @@ public final class Restarts {
         });
   }
 
-  /// The next step of the restart, for use once [#obstacle] is empty. It waits until the other
+  /// The next step of the restart, for use once [#reasonToWait] is empty. It waits until the other
   /// voters can reach each other.
   ///
   /// @param why the text that follows `restarting config-1` in the message
-  public static Decision next(Situation situation, List<PodView> members, String why) {
+  public static Decision planNextStep(Situation situation, List<PodView> members, String why) {
     String leader = situation.view().confirmedLeader().orElseThrow().pod();
     Comparator<PodView> byOrdinal =
         Comparator.comparing(pod -> situation.view().names().ordinal(pod.name()).orElse(0));
@@ -54,23 +54,23 @@ public final class Restarts {
         StabilityGate.checkLinksForEviction(
             situation, follower.orElseGet(members::getFirst).name());
     if (brokenLink.isPresent()) {
-      return hold(brokenLink.get());
+      return waitDecision(brokenLink.get());
     }
     if (follower.isPresent()) {
-      return act(
+      return stepDecision(
           new Step.EvictPod(follower.get()),
           "restarting %s %s".formatted(follower.get().name(), why));
     }
     PodView last = members.getFirst();
     if (situation.health().orElseThrow().voterCount() == 1) {
-      return act(
+      return stepDecision(
           new Step.EvictPod(last),
           "restarting %s %s; it is the only voter, so the cluster is unavailable until it is back"
               .formatted(last.name(), why));
     }
     MemberId id = situation.view().confirmedLeader().orElseThrow().report().memberId();
     return awaitWarmUp(situation)
-        .orElseGet(() -> LeaderTransfer.from(situation, id, Reason.ROLLING_OUT, "it restarts"));
+        .orElseGet(() -> LeaderTransfer.planAwayFrom(situation, id, Reason.ROLLING_OUT, "it restarts"));
   }
 
   /// Whether a rolling update or a StoreTask has yet to restart a pod.
@@ -91,18 +91,18 @@ public final class Restarts {
       return Optional.empty();
     }
     return LeaderTransfer.localSuccessor(situation)
-        .filter(successor -> LeaderTransfer.warmingUp(situation, successor).isPresent())
+        .filter(successor -> LeaderTransfer.uptimeIfWarmingUp(situation, successor).isPresent())
         .map(successor ->
-            hold(
+            waitDecision(
                 "waiting up to %d s for the JIT warm-up of %s before the leader transfer"
                     .formatted(WARM_UP_WAIT.toSeconds(), situation.podOf(successor))));
   }
 
-  public static Decision hold(String why) {
+  public static Decision waitDecision(String why) {
     return new Decision.Wait(Reason.ROLLING_OUT, why, RECHECK);
   }
 
-  public static Decision act(Step step, String message) {
+  public static Decision stepDecision(Step step, String message) {
     return new Decision.Act(step, Reason.ROLLING_OUT, message);
   }
 }

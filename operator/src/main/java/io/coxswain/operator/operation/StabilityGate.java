@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 public final class StabilityGate {
   private StabilityGate() {}
 
-  /// Requires an open maintenance window, if any is configured, and the conditions of [#forRepair].
+  /// Requires an open maintenance window, if any is configured, and the conditions of [#checkForRepair].
   ///
   /// @param what the pending action for the message, such as `the next member restarts`
-  public static Optional<String> of(Situation situation, String what) {
+  public static Optional<String> checkForDisruption(Situation situation, String what) {
     ClusterView view = situation.view();
     Optional<Instant> window = MaintenanceWindow.opensAt(view);
     if (window.isPresent()) {
@@ -29,12 +29,12 @@ public final class StabilityGate {
           "%s in the next maintenance window (spec.update.windows), which opens at %s"
               .formatted(what, Operations.timestamp(opening)));
     }
-    return forRepair(situation, what);
+    return checkForRepair(situation, what);
   }
 
   /// Requires that all members are ready, and that all voters have been healthy for as long as the
   /// spec asks. A repair does not wait for a maintenance window.
-  public static Optional<String> forRepair(Situation situation, String what) {
+  public static Optional<String> checkForRepair(Situation situation, String what) {
     ClusterView view = situation.view();
     if (situation.health().isEmpty()) {
       return Optional.of(what + " when the cluster has a confirmed leader");
@@ -76,7 +76,7 @@ public final class StabilityGate {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
     boolean closed =
-        ConnectedQuorum.minAvailable(view) >= health.healthyCount() - health.healthyElsewhere(view);
+        ConnectedQuorum.minAvailable(view) >= health.healthyCount() - health.healthyNonLocalCount(view);
     return checkLinksWithout(situation, pod, "restarts")
         .or(() ->
             describeBrokenLink(situation, health.healthy(), pod, "restarts").filter(_ -> closed));
@@ -84,7 +84,7 @@ public final class StabilityGate {
 
   private static Optional<String> describeBrokenLink(
       Situation situation, Set<MemberId> voters, String pod, String how) {
-    return BrokenLink.among(situation.view(), voters).stream()
+    return BrokenLink.findAmong(situation.view(), voters).stream()
         .findFirst()
         .map(link ->
             "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or delete the pod of one of the two"

@@ -34,14 +34,14 @@ final class BootstrapCluster implements Rule {
     boolean imageless = view.statefulSet().isEmpty() && view.status().version() == null;
     if (initialMembers.isEmpty() || imageless) {
       return Optional.of(
-          Adoption.next(view).orElseGet(() -> recordInitialMembers(situation, initialMembers)));
+          Adoption.planNextStep(view).orElseGet(() -> recordInitialMembers(situation, initialMembers)));
     }
     if (view.statefulSet().isEmpty()) {
       int replicas = replicasNeeded(view, initialMembers);
       return Optional.of(
-          Adoption.next(view)
+          Adoption.planNextStep(view)
               .or(() ->
-                  RestartBootstrap.prepare(
+                  RestartBootstrap.prepareForStatefulSet(
                       view, initialMembers, WantedVersion.initial(view, situation.settings())))
               .or(() -> awaitCertificates(view))
               .or(() -> BootstrapGate.check(view))
@@ -61,7 +61,7 @@ final class BootstrapCluster implements Rule {
     return Optional.of(
         RestartBootstrap.deleteIfOutdated(view, set)
             .or(() -> scaleUp(set, initialMembers.size()))
-            .orElseGet(() -> waiting(view, initialMembers)));
+            .orElseGet(() -> awaitInitialMembers(view, initialMembers)));
   }
 
   /// Waits for the certificate Secrets, because the kubelet takes minutes to retry a failed mount.
@@ -97,7 +97,7 @@ final class BootstrapCluster implements Rule {
     return true;
   }
 
-  private static Decision waiting(ClusterView view, List<String> initialMembers) {
+  private static Decision awaitInitialMembers(ClusterView view, List<String> initialMembers) {
     int wanted = view.spec().wantedReplicas();
     return new Decision.Wait(
         Reason.BOOTSTRAPPING,

@@ -73,7 +73,7 @@ public final class Forecast {
         new Forecast(Situation.of(assumeStable(view), settings, RefusedObjects.NONE));
     for (Rule rule : Planner.RULES) {
       Optional<Decision> result = rule.evaluate(forecast.situation);
-      forecast.add(rule, result);
+      forecast.addStagesForRule(rule, result);
       if (result.isPresent() && rule.stopsLaterRules()) {
         break;
       }
@@ -86,8 +86,8 @@ public final class Forecast {
     return view.advancedBy(Duration.ofDays(1), MemoryUpdate.of(view, Map.of()));
   }
 
-  private void add(Rule rule, Optional<Decision> result) {
-    boolean expand = view.membership().isPresent() && result.filter(Forecast::isRefusal).isEmpty();
+  private void addStagesForRule(Rule rule, Optional<Decision> result) {
+    boolean expand = view.membership().isPresent() && result.filter(Forecast::blocksChange).isEmpty();
     switch (rule) {
       case RollByOne _ when expand -> forecastRestarts();
       case ChangePeerUrls _ when expand -> {}
@@ -119,18 +119,18 @@ public final class Forecast {
   }
 
   /// Whether a change is blocked. Waiting for manual restarts under `OnDelete` does not count.
-  private static boolean isRefusal(Decision decision) {
-    return decision instanceof Decision.Blocked && decision.why() != Reason.ROLLING_OUT;
+  private static boolean blocksChange(Decision decision) {
+    return decision instanceof Decision.Blocked && decision.conditionReason() != Reason.ROLLING_OUT;
   }
 
   private void forecastRestarts() {
-    Transport asked = Encryption.requested(view);
-    Transport present = Encryption.template(view).orElse(asked);
+    Transport asked = Encryption.specTransport(view);
+    Transport present = Encryption.templateTransport(view).orElse(asked);
     List<String> all = inRestartOrder(situation.members().keySet());
     if (present != asked && present != Transport.BOTH) {
       addRestartStage("restart to accept connections with and without TLS", all);
     } else if (present == asked) {
-      addRestartStage("restart with the new spec", outdated());
+      addRestartStage("restart with the new spec", outdatedMemberPods());
     }
     if (situation.members().values().stream()
         .flatMap(member -> member.peerUrls().stream())
@@ -148,7 +148,7 @@ public final class Forecast {
     }
   }
 
-  private List<String> outdated() {
+  private List<String> outdatedMemberPods() {
     Collection<PodView> pods =
         WantedVersion.changesImage(view) ? view.pods().values() : Rollout.of(view).outdated();
     return inRestartOrder(
@@ -165,7 +165,7 @@ public final class Forecast {
             ? "you delete its pod (update.type is OnDelete)"
             : describeStabilityCheck();
     String outage =
-        situation.members().size() == 1 && view.membersElsewhere().isEmpty()
+        situation.members().size() == 1 && view.nonLocalMembers().isEmpty()
             ? "; the cluster is unavailable during the restart"
             : "";
     addStage(Kind.RESTART, text + outage, members, gate);
@@ -180,7 +180,7 @@ public final class Forecast {
             update.wantedWindows().isEmpty()
                 ? ""
                 : ", within " + String.join(", ", update.wantedWindows()),
-            Restarts.obstacle(situation).map(" (not met now: %s)"::formatted).orElse(""));
+            Restarts.reasonToWait(situation).map(" (not met now: %s)"::formatted).orElse(""));
   }
 
   private void forecastExpansion() {
@@ -188,7 +188,7 @@ public final class Forecast {
         Kind.GROW_VOLUME,
         "expand the volume to %s, or migrate it if its StorageClass does not allow expansion"
             .formatted(view.spec().storage().size()),
-        GrowVolumes.tooSmall(situation).map(VolumeView::pod).toList(),
+        GrowVolumes.volumesToExpand(situation).map(VolumeView::pod).toList(),
         "");
   }
 

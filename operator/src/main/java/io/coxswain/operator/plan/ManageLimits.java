@@ -25,7 +25,7 @@ final class ManageLimits implements Rule {
     ClusterView view = situation.view();
     if (view.confirmedLeader().isEmpty()
         || Standbys.rejectsWrites(view)
-        || !SiteOwner.isHere(view)
+        || !SiteOwner.isThisSite(view)
         || TenantPlan.postponementReason(view).isPresent()) {
       return Optional.empty();
     }

@@ -24,7 +24,7 @@ final class ManageUsers implements Rule {
     ClusterView view = situation.view();
     // An import, a standby and a site that is not the owner get their users from elsewhere.
     Optional<UserPlan> plan =
-        Imports.isImporting(view) || Standbys.inheritsUsers(view) || !SiteOwner.isHere(view)
+        Imports.isImporting(view) || Standbys.inheritsUsers(view) || !SiteOwner.isThisSite(view)
             ? Optional.empty()
             : UserPlan.of(view);
     Optional<Decision> next =

@@ -36,7 +36,7 @@ final class PlaceLeader implements Rule {
         .flatMap(leader ->
             LeaderTransfer.localSuccessor(
                     situation, other -> wouldKeepLeadership(situation, leader, other))
-                .flatMap(successor -> move(situation, leader, successor)));
+                .flatMap(successor -> planTransfer(situation, leader, successor)));
   }
 
   /// Whether the target would keep leadership. A rolling restart moves leadership away from the
@@ -48,7 +48,7 @@ final class PlaceLeader implements Rule {
         || !Restarts.isPending(situation.view(), situation.podOf(other));
   }
 
-  private static Optional<Decision> move(
+  private static Optional<Decision> planTransfer(
       Situation situation, LeaderView leader, MemberId successor) {
     String pod = situation.podOf(successor);
     boolean settled =

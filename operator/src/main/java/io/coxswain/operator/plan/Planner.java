@@ -124,14 +124,14 @@ public class Planner {
       if (result.get() instanceof Decision.Act || rule.stopsLaterRules()) {
         return result.get();
       }
-      turnAwaited |= result.get().why() == Reason.WAITING_FOR_TURN;
+      turnAwaited |= result.get().conditionReason() == Reason.WAITING_FOR_TURN;
       // A decision that needs the user takes precedence over a wait.
       boolean takesPrecedence =
           result.get() instanceof Decision.Blocked
               && hold.filter(Decision.Blocked.class::isInstance).isEmpty();
       hold = takesPrecedence ? result : hold.or(() -> result);
     }
-    Optional<Decision> turn = Turns.whenIdle(situation, turnAwaited);
+    Optional<Decision> turn = Turns.planWhenIdle(situation, turnAwaited);
     return turn.filter(Decision.Act.class::isInstance)
         .orElse(hold.or(() -> turn).orElseGet(() -> idle(situation.view())));
   }
@@ -146,7 +146,7 @@ public class Planner {
             .or(() ->
                 Refusals.isBackingOff(situation.view(), act.step())
                     ? Optional.empty()
-                    : Turns.beforeStep(situation, act))
+                    : Turns.checkBeforeStep(situation, act))
             .orElseGet(() -> Refusals.unlessBackingOff(situation.view(), act));
   }
 

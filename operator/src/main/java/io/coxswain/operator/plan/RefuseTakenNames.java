@@ -28,7 +28,7 @@ final class RefuseTakenNames implements Rule {
     return others.stream()
         .filter(object -> !view.mayAdopt(object) && !dependsOnVolumeAdoption(view, object))
         .findFirst()
-        .map(object -> blocked(view, object))
+        .map(object -> blockedByForeignObject(view, object))
         .or(() ->
             view.statefulSet()
                 .filter(
@@ -65,7 +65,7 @@ final class RefuseTakenNames implements Rule {
         "recreating the StatefulSet of an earlier StoreCluster; its pods keep running");
   }
 
-  private static Decision blocked(ClusterView view, ObjectView object) {
+  private static Decision blockedByForeignObject(ClusterView view, ObjectView object) {
     if (RetainedSecret.of(view, object).isPresent()) {
       return blockedByUnmatchedSecret(view, object);
     }
@@ -73,7 +73,7 @@ final class RefuseTakenNames implements Rule {
       return new Decision.Blocked(
           Reason.FOREIGN_VOLUME,
           "an earlier StoreCluster with the same name left %s %s behind. To adopt all of its objects, including running members, run: %s"
-              .formatted(object.kind(), object.name(), Adoption.command(view)));
+              .formatted(object.kind(), object.name(), Adoption.kubectlAdoptCommand(view)));
     }
     return new Decision.Blocked(
         Reason.NAME_TAKEN,

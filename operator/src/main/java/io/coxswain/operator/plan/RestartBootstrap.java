@@ -27,7 +27,7 @@ final class RestartBootstrap {
       return Optional.empty();
     }
     if (present.deleting()) {
-      return Optional.of(waiting("waiting for the pods of the previous spec to terminate"));
+      return Optional.of(waitDecision("waiting for the pods of the previous spec to terminate"));
     }
     return present
         .madeFrom()
@@ -42,7 +42,7 @@ final class RestartBootstrap {
   /// The next step that must precede the creation of the StatefulSet; empty if there is none.
   ///
   /// @param wanted the version that the current spec requests
-  static Optional<Decision> prepare(ClusterView view, List<String> genesis, VersionStatus wanted) {
+  static Optional<Decision> prepareForStatefulSet(ClusterView view, List<String> genesis, VersionStatus wanted) {
     if (view.hasFormed()) {
       return Optional.empty();
     }
@@ -52,7 +52,7 @@ final class RestartBootstrap {
   /// Records a corrected image in the status; empty if it is already recorded.
   static Optional<Decision> recordCorrectedVersion(
       ClusterView view, List<String> genesis, VersionStatus wanted) {
-    if (!WantedVersion.same(wanted, view.status().version())) {
+    if (!WantedVersion.haveSameTargetAndImage(wanted, view.status().version())) {
       return Optional.of(
           new Decision.Act(
               new Step.LatchBirth(genesis, wanted),
@@ -76,10 +76,10 @@ final class RestartBootstrap {
                 new Step.DeleteVolume(unbound.get()),
                 Reason.BOOTSTRAPPING,
                 "PVC %s was never bound; recreating it".formatted(unbound.get().name()))
-            : waiting("waiting for PVC %s to be deleted".formatted(unbound.get().name())));
+            : waitDecision("waiting for PVC %s to be deleted".formatted(unbound.get().name())));
   }
 
-  private static Decision waiting(String message) {
+  private static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.BOOTSTRAPPING, message, RECHECK);
   }
 }

@@ -43,9 +43,9 @@ final class RestoreFirstMember implements Rule {
     if (view.status().genesis() == null || view.status().version() == null) {
       return Optional.empty();
     }
-    Optional<RestoreStatus> running = Restores.running(view);
+    Optional<RestoreStatus> running = Restores.runningRestore(view);
     return Restores.bootstrapRestoreId(view)
-        .flatMap(id -> begin(situation, id))
+        .flatMap(id -> beginBootstrapRestore(situation, id))
         .or(() -> stopPreviousCluster(view))
         // Clients are waiting, so the first member starts before the restore pod is cleaned up.
         .or(() -> startFirstMember(view))
@@ -53,17 +53,17 @@ final class RestoreFirstMember implements Rule {
         .or(() -> running.map(restore -> continueRestore(view, restore)));
   }
 
-  private static Optional<Decision> begin(Situation situation, String id) {
+  private static Optional<Decision> beginBootstrapRestore(Situation situation, String id) {
     ClusterView view = situation.view();
     return RestartBootstrap.recordCorrectedVersion(
             view,
             Objects.requireNonNull(view.status().genesis()),
             WantedVersion.initial(view, situation.settings()))
         .or(() ->
-            Restores.running(view).filter(restore -> restore.id().equals(id)).isPresent()
+            Restores.runningRestore(view).filter(restore -> restore.id().equals(id)).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                    act(
+                    stepDecision(
                         new Step.SetRestore(
                             RestoreStatusBuilder.builder()
                                 .id(id)
@@ -78,22 +78,22 @@ final class RestoreFirstMember implements Rule {
   /// needed on another node.
   private static Optional<Decision> removeSurplusPod(
       ClusterView view, Optional<RestoreStatus> running) {
-    boolean hasVolume = Restores.volume(view).filter(volume -> !volume.deleting()).isPresent();
+    boolean hasVolume = Restores.firstMemberVolume(view).filter(volume -> !volume.deleting()).isPresent();
     return view.helpers()
-        .of(AuxiliaryPod.RESTORE)
+        .podsOfKind(AuxiliaryPod.RESTORE)
         .filter(found -> !found.pod().deleting())
         .filter(found ->
             !hasVolume
-                || !isWanted(view, running, found.pod().name())
+                || !isRestorePodNeeded(view, running, found.pod().name())
                 || (running.isEmpty() && Staging.isOnWrongNode(view, found)))
         .findFirst()
         .map(found ->
-            act(
+            stepDecision(
                 new Step.DeleteRestorePod(found.pod()),
                 found.pod().name() + " is no longer needed; deleting the pod"));
   }
 
-  private static boolean isWanted(ClusterView view, Optional<RestoreStatus> running, String pod) {
+  private static boolean isRestorePodNeeded(ClusterView view, Optional<RestoreStatus> running, String pod) {
     if (running.isPresent()) {
       return pod.equals(Restores.podName(view, running.get().id()));
     }
@@ -112,7 +112,7 @@ final class RestoreFirstMember implements Rule {
   private static Decision continueRestore(ClusterView view, RestoreStatus restore) {
     Optional<RestoreSource> source = Restores.source(view, restore);
     if (source.isEmpty()) {
-      return end(restore, Phase.FAILED, "the restore was cancelled");
+      return endRestore(restore, Phase.FAILED, "the restore was cancelled");
     }
     Optional<AuxiliaryPodView> pod = Staging.pod(view, restore.id());
     boolean unstaged =
@@ -120,7 +120,7 @@ final class RestoreFirstMember implements Rule {
     if (unstaged
         && Staging.mayBeServing(view)
         && view.statefulSet().filter(set -> set.replicas() > 0).isPresent()) {
-      return end(
+      return endRestore(
           restore,
           Phase.FAILED,
           "the cluster is serving, but the backup is not staged; create the StoreTask again");
@@ -131,12 +131,12 @@ final class RestoreFirstMember implements Rule {
         .orElseGet(() ->
             switch (source.get()) {
               case RestoreSource.Found found ->
-                  act(
+                  stepDecision(
                       new Step.StartRestore(restore, found),
                       "restoring onto the volume of " + view.names().pod(0));
               case RestoreSource.Missing(String why) ->
-                  restore.taskUid() == null ? hold(why) : end(restore, Phase.FAILED, why);
-              case RestoreSource.Unknown(String why) -> hold(why);
+                  restore.taskUid() == null ? waitDecision(why) : endRestore(restore, Phase.FAILED, why);
+              case RestoreSource.Unknown(String why) -> waitDecision(why);
             });
   }
 
@@ -156,18 +156,18 @@ final class RestoreFirstMember implements Rule {
             .toList();
     return set.filter(found -> found.replicas() > 0)
         .map(found ->
-            act(new Step.ResizeStatefulSet(found, 0), "stopping all members for the restore"))
+            stepDecision(new Step.ResizeStatefulSet(found, 0), "stopping all members for the restore"))
         .or(() ->
             set.filter(found -> !found.supportsRecovery())
                 .map(found ->
-                    act(
+                    stepDecision(
                         new Step.UpdateTemplate(found),
                         "updating the pod template for the restore")))
         .or(() ->
             left.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                    hold(
+                    waitDecision(
                         "waiting for the pods %s to terminate; if the node of %s is permanently lost, run kubectl delete pod %s -n %s --force"
                             .formatted(
                                 String.join(", ", left),
@@ -177,47 +177,47 @@ final class RestoreFirstMember implements Rule {
   }
 
   private static Optional<Decision> provideVolume(ClusterView view) {
-    VolumeView volume = Restores.volume(view).orElse(null);
+    VolumeView volume = Restores.firstMemberVolume(view).orElse(null);
     if (volume == null) {
-      return Optional.of(act(new Step.CreateFirstVolume(), "creating the PVC to restore onto"));
+      return Optional.of(stepDecision(new Step.CreateFirstVolume(), "creating the PVC to restore onto"));
     }
     if (volume.deleting()) {
-      return Optional.of(hold(volume.name() + " is still being deleted"));
+      return Optional.of(waitDecision(volume.name() + " is still being deleted"));
     }
     boolean corrected =
         !volume.mayHoldData()
             && !volume.madeFrom().equals(Optional.of(MadeFrom.storageFingerprint(view.spec())));
     return corrected
         ? Optional.of(
-            act(
+            stepDecision(
                 new Step.DeleteVolume(volume),
                 volume.name() + " was never bound; recreating the PVC"))
         : Optional.empty();
   }
 
   private static Decision checkRestorePod(
-      ClusterView view, RestoreStatus restore, AuxiliaryPodView helper) {
-    if (helper.hasSucceeded()) {
-      return end(restore, Phase.SUCCEEDED, helper.message());
+      ClusterView view, RestoreStatus restore, AuxiliaryPodView restorePod) {
+    if (restorePod.hasSucceeded()) {
+      return endRestore(restore, Phase.SUCCEEDED, restorePod.message());
     }
-    if (Staging.needsStoppedMember(helper)) {
-      return act(
-          new Step.DeleteRestorePod(helper.pod()),
-          "recreating %s now that the members have stopped".formatted(helper.pod().name()));
+    if (Staging.needsStoppedMember(restorePod)) {
+      return stepDecision(
+          new Step.DeleteRestorePod(restorePod.pod()),
+          "recreating %s now that the members have stopped".formatted(restorePod.pod().name()));
     }
-    if (restore.taskUid() != null && Staging.hasFailed(helper)) {
-      return end(restore, Phase.FAILED, helper.message());
+    if (restore.taskUid() != null && Staging.hasFailed(restorePod)) {
+      return endRestore(restore, Phase.FAILED, restorePod.message());
     }
-    if (helper.wasEvicted() && helper.unchangedFor().compareTo(EVICTION_PAUSE) >= 0) {
-      return act(new Step.DeleteRestorePod(helper.pod()), helper.message() + "; recreating it");
+    if (restorePod.wasEvicted() && restorePod.unchangedFor().compareTo(EVICTION_PAUSE) >= 0) {
+      return stepDecision(new Step.DeleteRestorePod(restorePod.pod()), restorePod.message() + "; recreating it");
     }
-    return helper.pod().running() || helper.message().isEmpty()
-        ? hold(Restores.progress(helper))
+    return restorePod.pod().running() || restorePod.message().isEmpty()
+        ? waitDecision(Restores.progress(restorePod))
         : new Decision.Blocked(
             Reason.RESTORE_FAILING,
             view.spec().startsAsStandby()
-                ? ReplicatorMessages.translate(view, helper.message())
-                : helper.message());
+                ? ReplicatorMessages.translate(view, restorePod.message())
+                : restorePod.message());
   }
 
   /// Stops pods that started just before the ConfigMap named the restore, and so run the old
@@ -237,36 +237,36 @@ final class RestoreFirstMember implements Rule {
         .filter(_ -> !previous.isEmpty())
         .map(set ->
             set.replicas() > 0
-                ? act(
+                ? stepDecision(
                     new Step.ResizeStatefulSet(set, 0),
                     "stopping all members again because %s started from the data before the restore"
                         .formatted(String.join(", ", previous)))
-                : hold(
+                : waitDecision(
                     "waiting for the pods %s to terminate".formatted(String.join(", ", previous))));
   }
 
   /// Starts only member 0, because the others still hold the old cluster's data.
   private static Optional<Decision> startFirstMember(ClusterView view) {
-    return Restores.awaitingActivation(view)
+    return Restores.restoreAwaitingActivation(view)
         .flatMap(_ -> view.statefulSet())
         .filter(set -> set.replicas() == 0)
         .map(set ->
-            act(
+            stepDecision(
                 new Step.ResizeStatefulSet(set, 1),
                 view.names().pod(0) + " is starting from the restored data"));
   }
 
-  private static Decision end(RestoreStatus restore, Phase phase, String message) {
-    return act(
+  private static Decision endRestore(RestoreStatus restore, Phase phase, String message) {
+    return stepDecision(
         new Step.SetRestore(restore.ended(phase, message)),
         phase == Phase.SUCCEEDED ? message : "nothing was restored: " + message);
   }
 
-  private static Decision act(Step step, String message) {
+  private static Decision stepDecision(Step step, String message) {
     return new Decision.Act(step, Reason.RESTORING, message);
   }
 
-  private static Decision hold(String message) {
+  private static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.RESTORING, message, RECHECK);
   }
 

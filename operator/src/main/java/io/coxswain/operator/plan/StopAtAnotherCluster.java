@@ -13,10 +13,10 @@ final class StopAtAnotherCluster implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    return view.unexpectedClusterId().map(id -> blocked(view, id));
+    return view.unexpectedClusterId().map(id -> blockedDecision(view, id));
   }
 
-  private static Decision blocked(ClusterView view, String id) {
+  private static Decision blockedDecision(ClusterView view, String id) {
     return new Decision.Blocked(
         Reason.CLUSTER_CHANGED,
         "%s is the leader of cluster %s, but the recorded cluster ID is %s; nothing is changed until you accept the new ID: %s"
@@ -24,7 +24,7 @@ final class StopAtAnotherCluster implements Rule {
                 view.leader().orElseThrow().pod(),
                 id,
                 view.status().clusterId(),
-                view.names().acceptCommand(id)));
+                view.names().acceptClusterIdCommand(id)));
   }
 
   @Override

@@ -24,7 +24,7 @@ final class TuneTiming implements Rule {
     return situation
         .view()
         .confirmedLeader()
-        .filter(_ -> SiteOwner.isHere(situation.view()))
+        .filter(_ -> SiteOwner.isThisSite(situation.view()))
         .map(LeaderView::report)
         .flatMap(leader -> applyPolicy(spec, leader).or(() -> applyFixedTiming(spec, leader)));
   }

@@ -40,24 +40,24 @@ public final class AuxiliaryObjects {
     BackupSchedule.effectiveSpec(view)
         .filter(_ -> view.status().backup() != null)
         .ifPresent(spec ->
-            wanted.addAll(List.of(agent(view, spec), Services.helper(view, AuxiliaryPod.BACKUP))));
+            wanted.addAll(List.of(agentDeployment(view, spec), Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP))));
     ImportSpec spec = view.spec().importFrom();
     if (spec != null && Imports.isImporting(view)) {
-      wanted.add(importer(view, spec));
+      wanted.add(importerDeployment(view, spec));
       wanted.add(
-          StatefulSets.claim(view)
+          StatefulSets.pvcTemplate(view)
               .edit()
               .withMetadata(Ownership.metadata(view, AuxiliaryPod.IMPORT.objectName(view.names())))
               .build());
-      wanted.add(Services.helper(view, AuxiliaryPod.IMPORT));
+      wanted.add(Services.forAuxiliaryPod(view, AuxiliaryPod.IMPORT));
     }
     StandbySpec standby = view.spec().standby();
     if (standby != null && view.status().standby() != null) {
-      wanted.add(replicator(view, standby));
-      wanted.add(Services.helper(view, AuxiliaryPod.REPLICATOR));
+      wanted.add(replicatorDeployment(view, standby));
+      wanted.add(Services.forAuxiliaryPod(view, AuxiliaryPod.REPLICATOR));
     }
     if (hasRestorePod(view)) {
-      wanted.add(Services.helper(view, AuxiliaryPod.RESTORE));
+      wanted.add(Services.forAuxiliaryPod(view, AuxiliaryPod.RESTORE));
     }
     return wanted;
   }
@@ -84,7 +84,7 @@ public final class AuxiliaryObjects {
     return view.helpers().pods().stream().anyMatch(pod -> pod.kind() == AuxiliaryPod.RESTORE);
   }
 
-  private static Deployment agent(ClusterView view, BackupSpec spec) {
+  private static Deployment agentDeployment(ClusterView view, BackupSpec spec) {
     AuxiliaryPodBuilder agent = new AuxiliaryPodBuilder(view, AuxiliaryPod.BACKUP, "backup", "run");
     agent.addStorage(spec.storage());
     agent.addMemberAccess();
@@ -98,19 +98,19 @@ public final class AuxiliaryObjects {
         .add("paused", spec.rests());
     Optional.ofNullable(spec.retention())
         .ifPresent(kept ->
-            agent.flags.add("keep-count", kept.count()).add("keep-for", agentAge(kept.age())));
+            agent.flags.add("keep-count", kept.count()).add("keep-for", convertWeeksToDays(kept.age())));
     return EphemeralStorage.withRequiredSize(
-        view, agent.deployment(Backups.suspensionReason(view).isEmpty(), Backups.revision(view)));
+        view, agent.deployment(Backups.suspensionReason(view).isEmpty(), Backups.configFingerprint(view)));
   }
 
   /// Converts weeks to days, because the agent accepts only hours and days.
-  private static @Nullable String agentAge(@Nullable String age) {
+  private static @Nullable String convertWeeksToDays(@Nullable String age) {
     return age != null && age.endsWith("w")
         ? 7 * Integer.parseInt(age.substring(0, age.length() - 1)) + "d"
         : age;
   }
 
-  private static Deployment importer(ClusterView view, ImportSpec spec) {
+  private static Deployment importerDeployment(ClusterView view, ImportSpec spec) {
     String name = AuxiliaryPod.IMPORT.objectName(view.names());
     AuxiliaryPodBuilder importer = new AuxiliaryPodBuilder(view, AuxiliaryPod.IMPORT, "import");
     importer.addMemberAccess();
@@ -118,7 +118,7 @@ public final class AuxiliaryObjects {
         .flags
         .add("directory", importer.mountPvc("journal", name, "/import"))
         .add("etcd-endpoints", String.join(",", spec.endpoints()));
-    importer.container.addToVolumeMounts(ScratchVolumes.directoryOf("journal"));
+    importer.container.addToVolumeMounts(ScratchVolumes.tmpMountOn("journal"));
     importer.mountSecret("etcd-credentials", spec.credentialsSecretName(), "");
     ImportSpec.Learner learner = spec.learner();
     if (learner != null) {
@@ -141,7 +141,7 @@ public final class AuxiliaryObjects {
 
   /// The replicator already runs during bootstrap, because the primary keeps the Raft log after the
   /// snapshot only for a short time.
-  private static Deployment replicator(ClusterView view, StandbySpec spec) {
+  private static Deployment replicatorDeployment(ClusterView view, StandbySpec spec) {
     AuxiliaryPodBuilder replicator =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.REPLICATOR, "standby", "run");
     replicator.addMemberAccess();
@@ -156,9 +156,9 @@ public final class AuxiliaryObjects {
       ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
     ClusterNames names = view.names();
     String first = names.pod(0);
-    AuxiliaryPodBuilder helper = restoreFrom(view, source);
-    var _ = helper.mountPvc(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
-    helper
+    AuxiliaryPodBuilder builder = restoreFrom(view, source);
+    var _ = builder.mountPvc(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
+    builder
         .flags
         .add("result-file", "/dev/termination-log")
         .addAll(source.flags())
@@ -170,14 +170,14 @@ public final class AuxiliaryObjects {
         .add("initial-cluster-token", restore.id())
         .add("users", source instanceof RestoreSource.Stored ? Restores.usersFlag(view) : "keep")
         .add("importing", Imports.isImporting(view));
-    helper.pod.withRestartPolicy("OnFailure");
+    builder.pod.withRestartPolicy("OnFailure");
     if (Imports.isImporting(view)) {
-      helper.shareNodeWith(AuxiliaryPod.IMPORT.selector(names));
+      builder.shareNodeWith(AuxiliaryPod.IMPORT.selector(names));
     } else if (Staging.firstMember(view).isPresent()) {
-      helper.shareNodeWith(Map.of("statefulset.kubernetes.io/pod-name", first));
-      helper.capCpuRequest();
+      builder.shareNodeWith(Map.of("statefulset.kubernetes.io/pod-name", first));
+      builder.capCpuRequest();
     }
-    PodTemplateSpec template = helper.template(restore.id());
+    PodTemplateSpec template = builder.template(restore.id());
     return new PodBuilder()
         .withNewMetadataLike(template.getMetadata())
         .withNamespace(names.namespace())
@@ -197,27 +197,27 @@ public final class AuxiliaryObjects {
   }
 
   private static AuxiliaryPodBuilder restoreFromPrimary(ClusterView view, StandbySpec remote) {
-    AuxiliaryPodBuilder helper =
+    AuxiliaryPodBuilder builder =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "standby", "seed");
-    helper.addScratchSpace();
-    helper.addRemoteAccess(remote);
-    return helper;
+    builder.addScratchSpace();
+    builder.addRemoteAccess(remote);
+    return builder;
   }
 
   private static AuxiliaryPodBuilder restoreFromOwnData(ClusterView view) {
-    AuxiliaryPodBuilder helper = new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "rebuild");
-    helper.addScratchSpace();
-    helper.flags.add("data-dir", StoreContainer.DATA_DIR);
-    return helper;
+    AuxiliaryPodBuilder builder = new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "rebuild");
+    builder.addScratchSpace();
+    builder.flags.add("data-dir", StoreContainer.DATA_DIR);
+    return builder;
   }
 
   private static AuxiliaryPodBuilder restoreFromStorage(
       ClusterView view, BackupStorageSpec storage) {
-    AuxiliaryPodBuilder helper =
+    AuxiliaryPodBuilder builder =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
     Staging.relayAddress(view, storage)
         .ifPresentOrElse(
-            agent -> helper.addRelayedStorage(storage, agent), () -> helper.addStorage(storage));
-    return helper;
+            agent -> builder.addRelayedStorage(storage, agent), () -> builder.addStorage(storage));
+    return builder;
   }
 }

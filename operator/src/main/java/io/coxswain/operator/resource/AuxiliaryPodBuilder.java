@@ -105,7 +105,7 @@ final class AuxiliaryPodBuilder {
   }
 
   void addScratchSpace() {
-    ScratchVolumes.provide(view, pod, container);
+    ScratchVolumes.addScratchSpace(view, pod, container);
     flags.add("scratch", ScratchVolumes.PATH).add("own-scratch", true);
   }
 
@@ -202,7 +202,7 @@ final class AuxiliaryPodBuilder {
   PodTemplateSpec template(String revision) {
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
-        .withLabels(PodSettings.of(view).helperLabels(kind.selector(view.names())))
+        .withLabels(PodSettings.of(view).auxiliaryPodLabels(kind.selector(view.names())))
         .withAnnotations(
             PodSettings.of(view).annotations(Map.of(ClusterNames.REVISION_ANNOTATION, revision)))
         .endMetadata()

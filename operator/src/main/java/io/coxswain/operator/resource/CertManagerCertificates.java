@@ -38,7 +38,7 @@ final class CertManagerCertificates {
     spec.putObject("subject").putArray("organizations").add(view.names().name());
     spec.putObject("privateKey").put("rotationPolicy", "Always");
     for (String host : profile.hosts()) {
-      spec.withArrayProperty(CertificateTemplate.isAddress(host) ? "ipAddresses" : "dnsNames")
+      spec.withArrayProperty(CertificateTemplate.isIpAddress(host) ? "ipAddresses" : "dnsNames")
           .add(host);
     }
     ArrayNode usages = spec.putArray("usages").add("digital signature").add("key encipherment");

@@ -79,7 +79,7 @@ public final class ConfigMaps {
     if (!view.bootstrapped() && !view.spec().joinsSites()) {
       // A member that should start from restored or imported data must never bootstrap an empty
       // cluster.
-      boolean withData = view.spec().bringsData() || Restores.awaitingActivation(view).isPresent();
+      boolean withData = view.spec().bringsData() || Restores.restoreAwaitingActivation(view).isPresent();
       return Optional.of(members(view, genesis, withData ? "existing" : "new"));
     }
     if (view.membership().isPresent()) {
@@ -123,7 +123,7 @@ public final class ConfigMaps {
                 INITIAL_CLUSTER_STATE, state,
                 QUORUM_SURVIVORS, survivors(view)))
         .addToData(
-            Restores.awaitingActivation(view)
+            Restores.restoreAwaitingActivation(view)
                 .map(restore -> Map.of(TAKE_STAGED, restore.id()))
                 .orElse(Map.of()))
         .build();

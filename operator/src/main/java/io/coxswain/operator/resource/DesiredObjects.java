@@ -47,13 +47,13 @@ public record DesiredObjects(
     }
     if (view.specFields().anyPruned()) {
       // The peer Service records the pruned fields, and is otherwise independent of the spec.
-      return new DesiredObjects(changed(view, List.of(Services.peers(view))), List.of(), List.of());
+      return new DesiredObjects(objectsToApply(view, List.of(Services.peers(view))), List.of(), List.of());
     }
     if (view.spec().changesStopped() || view.unexpectedClusterId().isPresent()) {
       return view.specProblems().isEmpty() ? retentionOnly(view) : NONE;
     }
     List<HasMetadata> wanted = new ArrayList<>();
-    wanted.add(ServiceAccounts.store(view, settings));
+    wanted.add(ServiceAccounts.forMembers(view, settings));
     wanted.add(Services.peers(view));
     if (view.genesis().isEmpty()) {
       wanted.add(ConfigMaps.genesis(view, genesis));
@@ -72,13 +72,13 @@ public record DesiredObjects(
     } else if (Sites.isMultiSite(view)) {
       wanted.add(DisruptionBudgets.ofSite(view));
     } else {
-      OptionalInt voters = DisruptionBudgets.voters(view, genesis);
+      OptionalInt voters = DisruptionBudgets.voterCount(view, genesis);
       if (voters.isPresent()) {
         DisruptionBudgets.forVoters(view, voters.getAsInt()).ifPresent(wanted::add);
       }
       surplusBudget(view, voters).ifPresent(surplus::add);
     }
-    return new DesiredObjects(changed(view, wanted), surplus, marks(view));
+    return new DesiredObjects(objectsToApply(view, wanted), surplus, marks(view));
   }
 
   /// Updates only the retention of PVCs and Secrets. A paused cluster can still be deleted, and
@@ -94,10 +94,10 @@ public record DesiredObjects(
             .toList());
   }
 
-  private static List<HasMetadata> changed(ClusterView view, List<HasMetadata> wanted) {
+  private static List<HasMetadata> objectsToApply(ClusterView view, List<HasMetadata> wanted) {
     return wanted.stream()
         .filter(object -> !view.unreadable().containsKey(key(object)))
-        .filter(object -> differs(view, object))
+        .filter(object -> needsApply(view, object))
         .toList();
   }
 
@@ -116,7 +116,7 @@ public record DesiredObjects(
     wanted.addAll(NetworkPolicies.desired(view, settings));
     if (!view.spec().wantedNetworkPolicy().wanted()) {
       for (String name :
-          List.of(view.names().networkPolicy(), view.names().helperNetworkPolicy())) {
+          List.of(view.names().networkPolicy(), view.names().auxiliaryNetworkPolicy())) {
         findOwned(view, "NetworkPolicy", name).ifPresent(surplus::add);
       }
     }
@@ -135,7 +135,7 @@ public record DesiredObjects(
     return new ObjectView.Key(object.getKind(), object.getMetadata().getName());
   }
 
-  private static boolean differs(ClusterView view, HasMetadata object) {
+  private static boolean needsApply(ClusterView view, HasMetadata object) {
     Optional<ObjectView> present = find(view, object.getKind(), object.getMetadata().getName());
     boolean foreign = present.filter(view::isForeign).isPresent();
     return !foreign
@@ -176,14 +176,14 @@ public record DesiredObjects(
     }
     boolean leaderless = view.confirmedLeader().isEmpty();
     String clusterId = view.status().clusterId();
-    if (leaderless && clusterId != null && Restores.awaitingActivation(view).isPresent()) {
+    if (leaderless && clusterId != null && Restores.restoreAwaitingActivation(view).isPresent()) {
       return marksAfterRestore(view, MemberId.parse(clusterId));
     }
     return membershipSource(view).stream()
         .flatMap(report ->
             report.membership().members().stream()
                 .filter(MemberReport.Listed::hasStarted)
-                .flatMap(member -> mark(view, report.clusterId(), member).stream()))
+                .flatMap(member -> pendingVolumeMark(view, report.clusterId(), member).stream()))
         // In a quorum recovery, leave empty PVCs unmarked, or the user would have to delete them by
         // hand.
         .filter(mark -> !leaderless || !LostData.isVolumeEmpty(view, mark.volume().pod()))
@@ -215,12 +215,12 @@ public record DesiredObjects(
         .or(() -> view.status().openRecovery().flatMap(view::survivorReportBefore));
   }
 
-  private static Optional<VolumeMark> mark(
+  private static Optional<VolumeMark> pendingVolumeMark(
       ClusterView view, MemberId clusterId, MemberReport.Listed member) {
     return view.podOf(member)
         .flatMap(pod -> Optional.ofNullable(view.volumes().get(view.names().volume(pod))))
         .filter(volume -> view.owns(volume) && volume.bound())
-        .filter(volume -> !volume.deleting() && !RecreatedVolumes.isEmpty(view, volume.pod()))
+        .filter(volume -> !volume.deleting() && !RecreatedVolumes.isRecreatedAndEmpty(view, volume.pod()))
         .map(volume ->
             new VolumeMark(
                 volume,

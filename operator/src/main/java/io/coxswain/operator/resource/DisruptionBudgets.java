@@ -20,7 +20,7 @@ final class DisruptionBudgets {
   /// The number of voters to size the PDB for; empty if the member list is unknown. It rises before
   /// a promotion and falls after a removal. A learner counts only once it has caught up, because
   /// counting it earlier would block drains needlessly.
-  static OptionalInt voters(ClusterView view, List<String> genesis) {
+  static OptionalInt voterCount(ClusterView view, List<String> genesis) {
     if (!view.bootstrapped()) {
       return OptionalInt.of(genesis.size());
     }

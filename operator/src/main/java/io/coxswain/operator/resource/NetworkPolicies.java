@@ -40,18 +40,18 @@ final class NetworkPolicies {
       return List.of();
     }
     ClusterNames names = view.names();
-    Map<String, String> helpers = Map.of(AuxiliaryPod.OF_LABEL, names.name());
-    NetworkPolicyPeer members = pods(names.selector()).build();
+    Map<String, String> auxiliaryPods = Map.of(AuxiliaryPod.OF_LABEL, names.name());
+    NetworkPolicyPeer members = podSelectorPeer(names.selector()).build();
     List<NetworkPolicyPeer> clients =
         new ArrayList<>(
-            Optional.ofNullable(wanted.clients()).orElseGet(() -> List.of(pods(Map.of()).build())));
+            Optional.ofNullable(wanted.clients()).orElseGet(() -> List.of(podSelectorPeer(Map.of()).build())));
     clients.add(members);
     if (view.spec().backup() != null
         || view.spec().standby() != null
         || Imports.isImporting(view)) {
-      clients.add(pods(helpers).build());
+      clients.add(podSelectorPeer(auxiliaryPods).build());
     }
-    settings.operatorNamespace().map(NetworkPolicies::operator).ifPresent(clients::add);
+    settings.operatorNamespace().map(NetworkPolicies::operatorPeer).ifPresent(clients::add);
     List<NetworkPolicyIngressRule> rules =
         new ArrayList<>(
             List.of(
@@ -65,10 +65,10 @@ final class NetworkPolicies {
     }
     return List.of(
         policy(view, names.networkPolicy(), names.selector(), rules),
-        policy(view, names.helperNetworkPolicy(), helpers, helperRules(view, clients)));
+        policy(view, names.auxiliaryNetworkPolicy(), auxiliaryPods, auxiliaryPodRules(view, clients)));
   }
 
-  private static List<NetworkPolicyIngressRule> helperRules(
+  private static List<NetworkPolicyIngressRule> auxiliaryPodRules(
       ClusterView view, List<NetworkPolicyPeer> clients) {
     List<NetworkPolicyIngressRule> rules = new ArrayList<>();
     rules.add(rule(AuxiliaryClient.PORT, clients));
@@ -99,15 +99,15 @@ final class NetworkPolicies {
         .build();
   }
 
-  private static NetworkPolicyPeerBuilder pods(Map<String, String> labels) {
+  private static NetworkPolicyPeerBuilder podSelectorPeer(Map<String, String> labels) {
     return new NetworkPolicyPeerBuilder()
         .withNewPodSelector()
         .withMatchLabels(labels)
         .endPodSelector();
   }
 
-  private static NetworkPolicyPeer operator(String namespace) {
-    return pods(OPERATOR)
+  private static NetworkPolicyPeer operatorPeer(String namespace) {
+    return podSelectorPeer(OPERATOR)
         .withNewNamespaceSelector()
         .withMatchLabels(Map.of(NAMESPACE_LABEL, namespace))
         .endNamespaceSelector()

@@ -48,7 +48,7 @@ final class PodSettings {
   /// The merged labels for an auxiliary pod, without those that select members. With them, the pod
   /// would match the Services and the PDB, or a required anti-affinity would keep it off the
   /// members' nodes.
-  Map<String, String> helperLabels(Map<String, String> own) {
+  Map<String, String> auxiliaryPodLabels(Map<String, String> own) {
     Map<String, String> users = new TreeMap<>(wanted.map(PodSpec::labels).orElse(Map.of()));
     Stream.concat(Stream.of(members), antiAffinitySelectors())
         .flatMap(PodSettings::keys)
@@ -92,10 +92,10 @@ final class PodSettings {
         .withTolerations(wanted.map(PodSpec::tolerations).orElse(List.of()))
         .withAffinity(wanted.map(PodSpec::affinity).orElse(null))
         .withPriorityClassName(wanted.map(PodSpec::priorityClassName).orElse(null))
-        .withTopologySpreadConstraints(spread());
+        .withTopologySpreadConstraints(spreadConstraints());
   }
 
-  private List<TopologySpreadConstraint> spread() {
+  private List<TopologySpreadConstraint> spreadConstraints() {
     @Nullable List<TopologySpreadConstraint> asked =
         wanted.map(PodSpec::topologySpreadConstraints).orElse(null);
     if (asked == null) {

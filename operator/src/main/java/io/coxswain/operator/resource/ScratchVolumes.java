@@ -36,14 +36,14 @@ public final class ScratchVolumes {
 
   /// Mounts a subdirectory of the volume at `/tmp`, for a pod that has its own PVC and no working
   /// files.
-  static VolumeMount directoryOf(String volume) {
+  static VolumeMount tmpMountOn(String volume) {
     return new VolumeMountBuilder().withName(volume).withMountPath(PATH).withSubPath("tmp").build();
   }
 
   /// Gives a pod space for working files at `/tmp`: the volume of `spec.backup.scratch`, or else
   /// the container's writable layer. The image's other directories belong to root, so the process
   /// can write only to `/tmp`.
-  static void provide(ClusterView view, PodSpecBuilder pod, ContainerBuilder container) {
+  static void addScratchSpace(ClusterView view, PodSpecBuilder pod, ContainerBuilder container) {
     Optional<ScratchSpec> scratch =
         Optional.ofNullable(view.spec().backup()).map(BackupSpec::scratch);
     if (scratch.isEmpty()) {
@@ -67,7 +67,7 @@ public final class ScratchVolumes {
   public static PodTemplateSpec withEmptyDir(PodTemplateSpec pod) {
     return pod.edit()
         .editMetadata()
-        .addToAnnotations(SAFE_TO_EVICT, evictable(pod))
+        .addToAnnotations(SAFE_TO_EVICT, safeToEvictVolumes(pod))
         .endMetadata()
         .editSpec()
         .addToVolumes(volume().withEmptyDir(new EmptyDirVolumeSource()).build())
@@ -83,7 +83,7 @@ public final class ScratchVolumes {
 
   /// The value of the autoscaler's safe-to-evict annotation with the scratch volume added. The
   /// existing value is kept, because users list their sidecars' volumes in it.
-  private static String evictable(PodTemplateSpec pod) {
+  private static String safeToEvictVolumes(PodTemplateSpec pod) {
     String users = pod.getMetadata().getAnnotations().get(SAFE_TO_EVICT);
     return users == null ? NAME : users + "," + NAME;
   }

@@ -20,7 +20,7 @@ public final class ServiceAccounts {
 
   private ServiceAccounts() {}
 
-  static ServiceAccount store(ClusterView view, PlanSettings settings) {
+  static ServiceAccount forMembers(ClusterView view, PlanSettings settings) {
     return new ServiceAccountBuilder()
         .withMetadata(Ownership.metadata(view, view.names().serviceAccount()))
         .editMetadata()
@@ -37,7 +37,7 @@ public final class ServiceAccounts {
 
   /// Returns the object to apply. A ServiceAccount with pull secrets is merged with the existing
   /// one, which `read` fetches. Any other object is returned unchanged.
-  public static HasMetadata merged(
+  public static HasMetadata mergeWithExisting(
       HasMetadata wanted, Function<ServiceAccount, Optional<ServiceAccount>> read) {
     return wanted instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()
         ? read.apply(account)

@@ -43,7 +43,7 @@ final class Services {
   /// A headless Service that declares an auxiliary pod's ports. The operator calls these pods by
   /// IP, which a service mesh allows only for the ports of a Service. A source etcd also uses this
   /// Service's name to reach an importer that has joined it as a learner.
-  static Service helper(ClusterView view, AuxiliaryPod kind) {
+  static Service forAuxiliaryPod(ClusterView view, AuxiliaryPod kind) {
     ImportSpec source = view.spec().importFrom();
     boolean learner = kind == AuxiliaryPod.IMPORT && source != null && source.learner() != null;
     return new ServiceBuilder()

@@ -55,7 +55,7 @@ public final class StatefulSets {
         .withMatchLabels(names.selector())
         .endSelector()
         .withTemplate(template(view, version, lastRestart(view)))
-        .withVolumeClaimTemplates(claim(view))
+        .withVolumeClaimTemplates(pvcTemplate(view))
         .endSpec()
         .build();
   }
@@ -127,8 +127,8 @@ public final class StatefulSets {
   }
 
   /// The PVC of pod 0, exactly as the StatefulSet would create it, so that the StatefulSet uses it.
-  public static PersistentVolumeClaim firstClaim(ClusterView view) {
-    return claim(view)
+  public static PersistentVolumeClaim firstMemberPvc(ClusterView view) {
+    return pvcTemplate(view)
         .edit()
         .editMetadata()
         .withNamespace(view.names().namespace())
@@ -137,7 +137,7 @@ public final class StatefulSets {
         .build();
   }
 
-  static PersistentVolumeClaim claim(ClusterView view) {
+  static PersistentVolumeClaim pvcTemplate(ClusterView view) {
 
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()

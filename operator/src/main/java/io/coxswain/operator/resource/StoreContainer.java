@@ -66,7 +66,7 @@ final class StoreContainer {
         .withName(view.names().volumeClaimTemplate())
         .withMountPath(MOUNT)
         .endVolumeMount()
-        .addToVolumeMounts(ScratchVolumes.directoryOf(view.names().volumeClaimTemplate()))
+        .addToVolumeMounts(ScratchVolumes.tmpMountOn(view.names().volumeClaimTemplate()))
         .addAllToVolumeMounts(ports.mounts())
         .build();
   }
@@ -130,18 +130,18 @@ final class StoreContainer {
             .endFieldRef()
             .endValueFrom()
             .build());
-    environment.add(fromMembers(names, "ETCD_INITIAL_CLUSTER", ConfigMaps.INITIAL_CLUSTER, false));
+    environment.add(envFromMembersConfigMap(names, "ETCD_INITIAL_CLUSTER", ConfigMaps.INITIAL_CLUSTER, false));
     environment.add(
-        fromMembers(names, "ETCD_INITIAL_CLUSTER_STATE", ConfigMaps.INITIAL_CLUSTER_STATE, false));
+        envFromMembersConfigMap(names, "ETCD_INITIAL_CLUSTER_STATE", ConfigMaps.INITIAL_CLUSTER_STATE, false));
     // These keys are optional, because a ConfigMap written by an older operator lacks them.
     environment.add(
-        fromMembers(names, ClusterNames.SURVIVORS_VARIABLE, ConfigMaps.QUORUM_SURVIVORS, true));
-    environment.add(fromMembers(names, ClusterNames.STAGED_VARIABLE, ConfigMaps.TAKE_STAGED, true));
+        envFromMembersConfigMap(names, ClusterNames.SURVIVORS_VARIABLE, ConfigMaps.QUORUM_SURVIVORS, true));
+    environment.add(envFromMembersConfigMap(names, ClusterNames.STAGED_VARIABLE, ConfigMaps.TAKE_STAGED, true));
     environment.addAll(PodSettings.of(view).env());
     return environment;
   }
 
-  private static EnvVar fromMembers(
+  private static EnvVar envFromMembersConfigMap(
       ClusterNames names, String variable, String key, boolean optional) {
     return new EnvVarBuilder()
         .withName(variable)

@@ -28,7 +28,7 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
   static final int MODE = 0440;
 
   static StorePorts of(ClusterView view) {
-    return new StorePorts(view.names(), Encryption.wanted(view), SiteUrls.certificateName(view));
+    return new StorePorts(view.names(), Encryption.nextPodTransport(view), SiteUrls.certificateName(view));
   }
 
   /// The listen, advertise and TLS flags, which are the same as etcd's.
@@ -47,8 +47,8 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
             .formatted(
                 transport.acceptsPlaintext() ? "http" : "https", host, ClusterNames.CLIENT_PORT));
     if (transport.acceptsTls()) {
-      arguments.addAll(certificates("", SERVER));
-      arguments.addAll(certificates("peer-", PEER));
+      arguments.addAll(tlsFlags("", SERVER));
+      arguments.addAll(tlsFlags("peer-", PEER));
       // Other certificates from the same CA must not be accepted as peers.
       arguments.add("--peer-cert-allowed-hostname=" + peerCertificateName);
       // A plaintext port, because neither the kubelet nor Prometheus has a client certificate.
@@ -68,7 +68,7 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     return String.join(",", urls);
   }
 
-  private static List<String> certificates(String side, String mount) {
+  private static List<String> tlsFlags(String side, String mount) {
     String directory = MOUNTS + mount + "/";
     return List.of(
         "--%scert-file=%s".formatted(side, directory + SecretView.CERTIFICATE),
@@ -99,7 +99,7 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
 
   /// The certificate mounts. The kubelet updates the files on renewal, and the member reloads them.
   List<VolumeMount> mounts() {
-    return mounted()
+    return tlsVolumeNames()
         .map(mount ->
             new VolumeMountBuilder()
                 .withName(mount)
@@ -110,7 +110,7 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
   }
 
   List<Volume> volumes() {
-    return mounted()
+    return tlsVolumeNames()
         .map(mount ->
             new VolumeBuilder()
                 .withName(mount)
@@ -122,7 +122,7 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
         .toList();
   }
 
-  private Stream<String> mounted() {
+  private Stream<String> tlsVolumeNames() {
     return transport.acceptsTls() ? Stream.of(SERVER, PEER) : Stream.empty();
   }
 }

@@ -124,7 +124,7 @@ final class SchemaCheck {
   private static Optional<String> checkLength(JSONSchemaProps schema, int items) {
     return schema.getMinItems() != null && items < schema.getMinItems()
         ? Optional.of("a longer list")
-        : errorUnless(within(items, schema.getMaxItems()), "a shorter list");
+        : errorUnless(isAtMost(items, schema.getMaxItems()), "a shorter list");
   }
 
   private static Optional<String> checkNumber(JSONSchemaProps schema, JsonNode value) {
@@ -144,7 +144,7 @@ final class SchemaCheck {
           allowed.stream().anyMatch(option -> option.asText().equals(value)),
           "one of " + String.join(", ", allowed.stream().map(JsonNode::asText).toList()));
     }
-    if (!within(value.length(), schema.getMaxLength())) {
+    if (!isAtMost(value.length(), schema.getMaxLength())) {
       return Optional.of("at most %d characters long".formatted(schema.getMaxLength()));
     }
     if (schema.getMinLength() != null && value.length() < schema.getMinLength()) {
@@ -154,7 +154,7 @@ final class SchemaCheck {
     return errorUnless(pattern == null || value.matches(pattern), "of the form " + pattern);
   }
 
-  private static boolean within(long size, @Nullable Long max) {
+  private static boolean isAtMost(long size, @Nullable Long max) {
     return max == null || size <= max;
   }
 

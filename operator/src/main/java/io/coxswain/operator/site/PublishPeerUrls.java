@@ -26,17 +26,17 @@ public final class PublishPeerUrls implements Rule {
       return Optional.empty();
     }
     // Unhealthy members go first, because the new URL may fix them.
-    return outdated(view)
+    return membersWithOutdatedUrl(view)
         .filter(member -> isUrlVerified(view, member))
         .min(Comparator.comparing(member -> situation.isHealthy(member.getValue())))
-        .map(member -> change(situation, member.getKey(), member.getValue()))
-        .or(() -> pending(view).map(RegisterSite::hold));
+        .map(member -> planUrlChange(situation, member.getKey(), member.getValue()))
+        .or(() -> describePendingChange(view).map(RegisterSite::waitDecision));
   }
 
   /// Describes the first member whose peer URL does not match `spec.site.peerURL`; empty if all
   /// match.
-  static Optional<String> pending(ClusterView view) {
-    return outdated(view)
+  static Optional<String> describePendingChange(ClusterView view) {
+    return membersWithOutdatedUrl(view)
         .findFirst()
         .map(member -> {
           String url = SiteUrls.desiredUrl(view, member.getKey());
@@ -54,7 +54,7 @@ public final class PublishPeerUrls implements Rule {
         });
   }
 
-  private static Stream<Map.Entry<String, MemberReport.Listed>> outdated(ClusterView view) {
+  private static Stream<Map.Entry<String, MemberReport.Listed>> membersWithOutdatedUrl(ClusterView view) {
     return view.membersByPod().entrySet().stream()
         .filter(member ->
             !member.getValue().peerUrls().contains(SiteUrls.desiredUrl(view, member.getKey())));
@@ -73,11 +73,11 @@ public final class PublishPeerUrls implements Rule {
             .isPresent();
   }
 
-  private static Decision change(Situation situation, String pod, MemberReport.Listed member) {
+  private static Decision planUrlChange(Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     String url = SiteUrls.desiredUrl(view, pod);
-    return obstacle(situation, member)
-        .map(RegisterSite::hold)
+    return reasonToWait(situation, member)
+        .map(RegisterSite::waitDecision)
         .orElseGet(() ->
             new Decision.Act(
                 new Step.ChangePeerUrl(
@@ -88,10 +88,10 @@ public final class PublishPeerUrls implements Rule {
 
   /// Why the change must wait. This operator cannot test a URL from the other sites, so their
   /// members must first have connected to the URL that was changed last.
-  private static Optional<String> obstacle(Situation situation, MemberReport.Listed member) {
+  private static Optional<String> reasonToWait(Situation situation, MemberReport.Listed member) {
     return Sites.remoteMembers(situation.view()).isEmpty() || !situation.isHealthy(member)
         ? Optional.empty()
-        : StabilityGate.forRepair(situation, "the next peer URL changes")
+        : StabilityGate.checkForRepair(situation, "the next peer URL changes")
             .or(() ->
                 StabilityGate.checkLinksWithout(situation, member.name(), "gets its new peer URL"));
   }

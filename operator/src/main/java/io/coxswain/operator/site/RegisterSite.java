@@ -27,24 +27,24 @@ public final class RegisterSite implements Rule {
       return Optional.empty();
     }
     return Sites.confirmedRecord(view)
-        .flatMap(record -> update(view, record))
-        .or(() -> pending(view).map(RegisterSite::hold));
+        .flatMap(record -> planRecordUpdate(view, record))
+        .or(() -> pendingReason(view).map(RegisterSite::waitDecision));
   }
 
   /// Why this site cannot join the cluster yet; empty if it has joined or may start adding members.
-  public static Optional<String> pending(ClusterView view) {
+  public static Optional<String> pendingReason(ClusterView view) {
     Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isPresent() && !Sites.isRegistered(view)) {
-      return obstacle(view, record.get())
+      return reasonToWait(view, record.get())
           .or(() -> Optional.of("registering site " + Sites.name(view)));
     }
     if (!view.spec().joinsSites() || !Sites.localMembers(view).isEmpty() || view.bootstrapped()) {
       return Optional.empty();
     }
     if (view.sites().record().isEmpty()) {
-      return Optional.of(noContact(view));
+      return Optional.of(describeConnectionFailure(view));
     }
-    return record.isEmpty() || view.sites().invited() || !Sites.unresponsiveMembers(view).isEmpty()
+    return record.isEmpty() || view.sites().usedJoinSecret() || !Sites.unresponsiveMembers(view).isEmpty()
         ? Optional.of(
             "waiting for the members of all other sites to trust this site's CA, which takes up to"
                 + " two minutes if they and their operators are running"
@@ -55,11 +55,11 @@ public final class RegisterSite implements Rule {
         : Optional.empty();
   }
 
-  private static String noContact(ClusterView view) {
+  private static String describeConnectionFailure(ClusterView view) {
     Optional<String> secret = CertificateSources.joinSecret(view.spec());
     if (secret
         .map(view.sources().secrets()::get)
-        .filter(found -> found.keyed().isPresent() && !found.trusted().isEmpty())
+        .filter(found -> found.keyedCertificate().isPresent() && !found.trustedCas().isEmpty())
         .isEmpty()) {
       return "cannot join: spec.site.join.credentialsSecretName must name a Secret with ca.crt,"
           + " tls.crt and tls.key of another site; see docs/sites.md";
@@ -74,7 +74,7 @@ public final class RegisterSite implements Rule {
 
   /// Why the first site cannot register yet. Its registration allows other sites to join, so its
   /// members must be reachable from them first.
-  private static Optional<String> obstacle(ClusterView view, SiteRecord record) {
+  private static Optional<String> reasonToWait(ClusterView view, SiteRecord record) {
     if (!record.isEmpty()) {
       return Optional.empty();
     }
@@ -93,11 +93,11 @@ public final class RegisterSite implements Rule {
         .findFirst()
         .map(member ->
             "waiting for %s to start with the flags of spec.site".formatted(member.getKey()))
-        .or(() -> PublishPeerUrls.pending(view));
+        .or(() -> PublishPeerUrls.describePendingChange(view));
   }
 
-  private static Optional<Decision> update(ClusterView view, SiteRecord record) {
-    if (obstacle(view, record).isPresent()) {
+  private static Optional<Decision> planRecordUpdate(ClusterView view, SiteRecord record) {
+    if (reasonToWait(view, record).isPresent()) {
       return Optional.empty();
     }
     String name = Sites.name(view);
@@ -107,10 +107,10 @@ public final class RegisterSite implements Rule {
             .setStoreCluster(view.names().name())
             .setUid(view.uid())
             .setGivenUp(false);
-    return SiteTrust.publish(view, entry)
+    return SiteTrust.addLocalCas(view, entry)
         .map(site -> record.with(site.build()))
         .map(changed ->
-            SiteOwner.isHere(view) ? SiteOwner.publish(view, changed.withOwner(name)) : changed)
+            SiteOwner.isThisSite(view) ? SiteOwner.withLocalSettings(view, changed.withOwner(name)) : changed)
         .filter(changed -> !changed.equals(record))
         .map(changed ->
             new Decision.Act(
@@ -119,7 +119,7 @@ public final class RegisterSite implements Rule {
                 "publishing the CAs and settings of site " + name));
   }
 
-  static Decision hold(String message) {
+  static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.JOINING_SITES, message, RECHECK);
   }
 }

@@ -20,17 +20,17 @@ public final class SiteScaling {
   private SiteScaling() {}
 
   /// The decision that must precede the addition of a learner; empty if it may be added now.
-  public static Optional<Decision> beforeAdding(Situation situation, String pod) {
+  public static Optional<Decision> checkBeforeAdding(Situation situation, String pod) {
     ClusterView view = situation.view();
-    if (view.site().isEmpty() || view.membersElsewhere().isEmpty()) {
+    if (view.site().isEmpty() || view.nonLocalMembers().isEmpty()) {
       return Optional.empty();
     }
-    return view.membersElsewhere().stream()
+    return view.nonLocalMembers().stream()
         .filter(MemberReport.Listed::learner)
         .findFirst()
         .filter(_ -> Sites.isRegistered(view))
         .map(learner -> awaitOrRemove(situation, learner, pod))
-        .or(() -> RegisterSite.pending(view).map(RegisterSite::hold))
+        .or(() -> RegisterSite.pendingReason(view).map(RegisterSite::waitDecision))
         .or(() ->
             SiteSkew.joinRefusal(view)
                 .map(why -> new Decision.Blocked(Reason.VERSION_REFUSED, why)));
@@ -60,21 +60,21 @@ public final class SiteScaling {
   }
 
   /// Why `spec.site.leave` cannot be carried out; empty if it can, or is not set.
-  public static Optional<Decision> beforeRemoving(ClusterView view) {
+  public static Optional<Decision> checkBeforeRemoving(ClusterView view) {
     if (!view.siteLeaves()) {
       return Optional.empty();
     }
-    if (view.membersElsewhere().stream().noneMatch(MemberReport.Listed::canLead)) {
-      return blocked(
+    if (view.nonLocalMembers().stream().noneMatch(MemberReport.Listed::canLead)) {
+      return cannotLeaveDecision(
           "no other site has a voter that serves clients; add a site first, or unset"
               + " spec.site.leave");
     }
-    return SiteOwner.isHere(view)
-        ? blocked("it is the owner; create a StoreTask with takeOwnership in a site that stays")
+    return SiteOwner.isThisSite(view)
+        ? cannotLeaveDecision("it is the owner; create a StoreTask with takeOwnership in a site that stays")
         : Optional.empty();
   }
 
-  private static Optional<Decision> blocked(String why) {
+  private static Optional<Decision> cannotLeaveDecision(String why) {
     return Optional.of(
         new Decision.Blocked(Reason.SITE_CANNOT_LEAVE, "this site cannot leave because " + why));
   }

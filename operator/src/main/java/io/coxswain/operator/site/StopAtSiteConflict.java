@@ -14,10 +14,10 @@ public final class StopAtSiteConflict implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    return SiteConflicts.givenUp(view)
+    return SiteConflicts.describeGivenUpSite(view)
         .<Decision>map(why -> new Decision.Blocked(Reason.SITE_GIVEN_UP, why))
         .or(() ->
-            SiteConflicts.nameTaken(view).map(why -> new Decision.Blocked(Reason.NAME_TAKEN, why)));
+            SiteConflicts.describeNameConflict(view).map(why -> new Decision.Blocked(Reason.NAME_TAKEN, why)));
   }
 
   @Override

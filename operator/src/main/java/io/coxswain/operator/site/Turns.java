@@ -43,13 +43,13 @@ public final class Turns {
   private Turns() {}
 
   /// The decision that must precede a step; empty if the step may be taken now.
-  public static Optional<Decision> beforeStep(Situation situation, Decision.Act act) {
+  public static Optional<Decision> checkBeforeStep(Situation situation, Decision.Act act) {
     ClusterView view = situation.view();
     if (!Sites.isMultiSite(view) || !endangersQuorum(situation, act.step())) {
       return Optional.empty();
     }
     if (!Sites.hasOpenTurn(view)) {
-      return Optional.of(request(view, act.message()));
+      return Optional.of(requestTurn(view, act.message()));
     }
     boolean needsBudget =
         act.step() instanceof Step.EvictPod
@@ -57,7 +57,7 @@ public final class Turns {
                 && isHealthy(situation, remove.pod()));
     return needsBudget && !SiteBudget.isInForce(view)
         ? Optional.of(
-            hold("waiting for the PodDisruptionBudget to be updated before " + act.message()))
+            waitDecision("waiting for the PodDisruptionBudget to be updated before " + act.message()))
         : Optional.empty();
   }
 
@@ -78,15 +78,15 @@ public final class Turns {
   /// Acquires the turn for a drain, or releases it. Called when no rule takes a step.
   ///
   /// @param awaited whether a rule's step is waiting for the turn
-  public static Optional<Decision> whenIdle(Situation situation, boolean awaited) {
+  public static Optional<Decision> planWhenIdle(Situation situation, boolean awaited) {
     ClusterView view = situation.view();
     if (Sites.confirmedRecord(view).isEmpty()) {
       return Optional.empty();
     }
     Optional<String> drain = drainPurpose(view);
-    Optional<Turn> own = Sites.turn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
+    Optional<Turn> own = Sites.currentTurn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
     if (own.isEmpty()) {
-      return drain.map(purpose -> request(view, purpose));
+      return drain.map(purpose -> requestTurn(view, purpose));
     }
     Turn turn = own.get();
     if (turn.getState() == Turn.State.OPEN) {
@@ -95,12 +95,12 @@ public final class Turns {
       return keep
           ? Optional.empty()
           : Optional.of(
-              write(view, enter(view, turn, Turn.State.CLOSING), "closing this site's turn"));
+              planTurnUpdate(view, withState(view, turn, Turn.State.CLOSING), "closing this site's turn"));
     }
     return Optional.of(
         mayEnd(situation, turn)
-            ? write(view, enter(view, turn, Turn.State.ENDED), "ending this site's turn")
-            : hold(
+            ? planTurnUpdate(view, withState(view, turn, Turn.State.ENDED), "ending this site's turn")
+            : waitDecision(
                 "this site's turn ends when its PodDisruptionBudget is closed and its voters are"
                     + " back"));
   }
@@ -115,28 +115,28 @@ public final class Turns {
         .map(node -> "allowing the drain of node " + node.name());
   }
 
-  private static Decision request(ClusterView view, String purpose) {
+  private static Decision requestTurn(ClusterView view, String purpose) {
     Optional<Turn> last = Sites.confirmedRecord(view).map(record -> record.content().getTurn());
     if (last.isEmpty()) {
-      return hold("waiting for a confirmed leader before " + purpose);
+      return waitDecision("waiting for a confirmed leader before " + purpose);
     }
     Turn turn = last.get();
-    boolean running = Sites.turn(view).isPresent();
+    boolean running = Sites.currentTurn(view).isPresent();
     if (turn.getSite().equals(Sites.name(view))
         && (running || (turn.getContended() && !hasLasted(view, turn, YIELD)))) {
-      return hold("waiting for this site's next turn before " + purpose);
+      return waitDecision("waiting for this site's next turn before " + purpose);
     }
     if (running) {
       String message =
           "waiting for the turn of site %s (%s) to end before %s"
               .formatted(turn.getSite(), turn.getPurpose(), purpose);
       return turn.getContended()
-          ? hold(message)
-          : write(view, turn.toBuilder().setContended(true).build(), message);
+          ? waitDecision(message)
+          : planTurnUpdate(view, turn.toBuilder().setContended(true).build(), message);
     }
     Turn next = Turn.newBuilder().setSite(Sites.name(view)).setPurpose(purpose).build();
-    return write(
-        view, enter(view, next, Turn.State.OPEN), "taking this site's turn before " + purpose);
+    return planTurnUpdate(
+        view, withState(view, next, Turn.State.OPEN), "taking this site's turn before " + purpose);
   }
 
   private static boolean mayEnd(Situation situation, Turn turn) {
@@ -145,12 +145,12 @@ public final class Turns {
         && !view.membership().orElseThrow().changing()
         && situation.members().entrySet().stream()
             .filter(member -> !member.getValue().learner())
-            .allMatch(member -> isSettled(situation, turn, member.getKey()));
+            .allMatch(member -> isVoterStateSettled(situation, turn, member.getKey()));
   }
 
   /// Whether the other sites see this voter's real state. A terminating member still responds to
   /// the leader, so they would wrongly rely on it.
-  private static boolean isSettled(Situation situation, Turn turn, String name) {
+  private static boolean isVoterStateSettled(Situation situation, Turn turn, String name) {
     ClusterView view = situation.view();
     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
     boolean stopping =
@@ -172,11 +172,11 @@ public final class Turns {
     return view.now().toEpochMilli() - turn.getSinceEpochMillis() >= duration.toMillis();
   }
 
-  private static Turn enter(ClusterView view, Turn turn, Turn.State state) {
+  private static Turn withState(ClusterView view, Turn turn, Turn.State state) {
     return turn.toBuilder().setState(state).setSinceEpochMillis(view.now().toEpochMilli()).build();
   }
 
-  private static Decision write(ClusterView view, Turn turn, String message) {
+  private static Decision planTurnUpdate(ClusterView view, Turn turn, String message) {
     return Refusals.unlessBackingOff(
         view,
         new Decision.Act(
@@ -185,7 +185,7 @@ public final class Turns {
             message));
   }
 
-  private static Decision hold(String message) {
+  private static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.WAITING_FOR_TURN, message, RECHECK);
   }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class BootstrapGate {
   /// How long to wait for the other cluster to respond. It allows for a Secret, a DNS name or a
   /// route that is created together with the StoreCluster.
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+  private static final Duration REMOTE_RESPONSE_TIMEOUT = Duration.ofMinutes(1);
 
   /// How long to wait while the replicator is starting, which includes pulling its image.
   private static final Duration REPLICATOR_START_MAX = Duration.ofMinutes(3);
@@ -47,7 +47,7 @@ public final class BootstrapGate {
     // Once the other cluster has reported data, the bootstrap stays blocked even if that cluster
     // becomes unreachable.
     if (verdict == BootstrapVerdict.REMOTE_HAS_DATA
-        || since(view, Reason.REMOTE_HAS_DATA).isPresent()) {
+        || transitionTimeOf(view, Reason.REMOTE_HAS_DATA).isPresent()) {
       return Optional.of(
           new Decision.Blocked(
               Reason.REMOTE_HAS_DATA,
@@ -58,10 +58,10 @@ public final class BootstrapGate {
         verdict == BootstrapVerdict.NOT_ASKED
             && view.sources().secrets().containsKey(spec.credentialsSecretName());
     Instant deadline =
-        since(view, Reason.CHECKING_REMOTE)
+        transitionTimeOf(view, Reason.CHECKING_REMOTE)
             .orElse(view.now())
-            .plus(starting ? REPLICATOR_START_MAX : SILENCE_MAX);
-    return view.now().isBefore(deadline) && since(view, Reason.BOOTSTRAP_UNCHECKED).isEmpty()
+            .plus(starting ? REPLICATOR_START_MAX : REMOTE_RESPONSE_TIMEOUT);
+    return view.now().isBefore(deadline) && transitionTimeOf(view, Reason.BOOTSTRAP_UNCHECKED).isEmpty()
         ? Optional.of(
             new Decision.Wait(
                 Reason.CHECKING_REMOTE,
@@ -70,7 +70,7 @@ public final class BootstrapGate {
         : Optional.empty();
   }
 
-  private static Optional<Instant> since(ClusterView view, Reason reason) {
+  private static Optional<Instant> transitionTimeOf(ClusterView view, Reason reason) {
     return Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
         .filter(found ->
             found.type().equals("ReplicationHealthy") && found.reason().equals(reason.pascalCase()))

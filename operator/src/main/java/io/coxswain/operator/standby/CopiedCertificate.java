@@ -24,7 +24,7 @@ public final class CopiedCertificate {
 
   private static Optional<String> expiryWarning(ClusterView view, String secret) {
     return Optional.ofNullable(view.sources().secrets().get(secret))
-        .flatMap(SecretView::keyed)
+        .flatMap(SecretView::keyedCertificate)
         .map(keyed -> keyed.certificate().getNotAfter().toInstant())
         .filter(view.now().plus(NOTICE)::isAfter)
         .map(expiry ->

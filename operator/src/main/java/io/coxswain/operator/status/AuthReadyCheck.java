@@ -29,35 +29,35 @@ final class AuthReadyCheck implements ConditionCheck {
     Optional<AuthState> store = view.lastKnownAuth();
     boolean enabled = store.filter(seen -> seen.summary().enabled()).isPresent();
     if (enabled && Standbys.inheritsUsers(view)) {
-      return Finding.yes(Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");
+      return Finding.ofTrue(Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");
     }
-    if (!SiteOwner.isHere(view) && store.isPresent()) {
+    if (!SiteOwner.isThisSite(view) && store.isPresent()) {
       String owner = SiteOwner.describe(view);
       return enabled
-          ? Finding.yes(Reason.AUTH_ENABLED, owner + " manages the users")
-          : Finding.no(Reason.NO_AUTH, owner + " has not enabled authentication");
+          ? Finding.ofTrue(Reason.AUTH_ENABLED, owner + " manages the users")
+          : Finding.ofFalse(Reason.NO_AUTH, owner + " has not enabled authentication");
     }
     if (auth == null) {
       return enabled
-          ? Finding.yes(
+          ? Finding.ofTrue(
               Reason.AUTH_ENABLED,
               "authentication was enabled manually; spec.auth is not set, so the operator does not"
                   + " manage users")
-          : Finding.no(
+          : Finding.ofFalse(
               Reason.NO_AUTH,
               "spec.auth is not set: every client that can connect can read and write all keys");
     }
     return store
         .map(seen -> checkUsers(view, auth, seen))
         .orElseGet(() ->
-            Finding.no(
+            Finding.ofFalse(
                 Reason.USERS_PENDING, "the users are unknown because no leader has reported them"));
   }
 
   private static Finding checkUsers(ClusterView view, AuthSpec auth, AuthState store) {
     UserPlan plan = UserPlan.of(view, store);
     if (!plan.taken().isEmpty()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.USER_EXISTS,
           "these users were not created by the operator and are left unchanged: "
               + String.join(", ", plan.taken()));
@@ -66,11 +66,11 @@ final class AuthReadyCheck implements ConditionCheck {
         Stream.concat(plan.awaited().stream(), plan.tasks().stream().map(Task::text))
             .collect(Collectors.joining("; "));
     if (!open.isEmpty()) {
-      return Finding.no(Reason.USERS_PENDING, "pending: " + open);
+      return Finding.ofFalse(Reason.USERS_PENDING, "pending: " + open);
     }
     List<String> inherited = InheritedUsers.of(view, store);
     if (store.summary().enabled() && !inherited.isEmpty()) {
-      return Finding.yes(
+      return Finding.ofTrue(
           Reason.USERS_INHERITED,
           "these users come from the other cluster of the pair, and are kept although spec.auth.users lacks them: %s. List them there; removing one from the list then deletes it"
               .formatted(String.join(", ", inherited)));
@@ -79,8 +79,8 @@ final class AuthReadyCheck implements ConditionCheck {
         "users other than root: %d".formatted(auth.wantedUsers().size() - 1)
             + describeLockedUsers(store);
     return store.summary().enabled()
-        ? Finding.yes(Reason.AUTH_ENABLED, users)
-        : Finding.no(
+        ? Finding.ofTrue(Reason.AUTH_ENABLED, users)
+        : Finding.ofFalse(
             Reason.AUTH_PREPARED,
             users
                 + "; authentication is not enabled yet: set spec.auth.enabled to true when all"

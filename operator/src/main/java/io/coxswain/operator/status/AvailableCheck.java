@@ -30,8 +30,8 @@ final class AvailableCheck implements ConditionCheck {
   @Override
   public Finding check(StatusInput input) {
     ClusterView view = input.view();
-    if (Restores.running(view).isPresent()) {
-      return Finding.no(
+    if (Restores.runningRestore(view).isPresent()) {
+      return Finding.ofFalse(
           Reason.RESTORING, "the members are stopped while the cluster is being restored");
     }
     Finding found = checkMembers(input);
@@ -42,24 +42,24 @@ final class AvailableCheck implements ConditionCheck {
   /// A configured standby counts as available, because it is meant to serve only reads and watches.
   private static Optional<Finding> checkRole(ClusterView view) {
     if (Imports.isImporting(view)) {
-      return Optional.of(Finding.no(Reason.IMPORTING, Imports.describe(view)));
+      return Optional.of(Finding.ofFalse(Reason.IMPORTING, Imports.describe(view)));
     }
     return Standbys.role(view)
         .flatMap(role ->
             switch (role) {
               case PRIMARY -> Optional.empty();
-              case STANDBY -> Optional.of(standby(view));
+              case STANDBY -> Optional.of(checkStandby(view));
               case FENCED -> Optional.of(Finding.fenced());
             });
   }
 
-  private static Finding standby(ClusterView view) {
+  private static Finding checkStandby(ClusterView view) {
     return view.spec().standby() == null
-        ? Finding.no(
+        ? Finding.ofFalse(
             Reason.REPLICATION_FAILING,
             "another cluster was promoted, and this one is its standby but receives no changes; add"
                 + " spec.standby with initialRole: Primary (docs/standby.md)")
-        : Finding.yes(
+        : Finding.ofTrue(
             Reason.STANDBY,
             "the cluster is a standby: it serves serializable reads and watches, and rejects"
                 + " writes");
@@ -68,60 +68,60 @@ final class AvailableCheck implements ConditionCheck {
   private Finding checkMembers(StatusInput input) {
     ClusterView view = input.view();
     if (!input.bootstrapped() && view.spec().joinsSites()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.BOOTSTRAPPING,
           "no member of this site has joined yet; " + input.decision().text());
     }
     if (!input.bootstrapped()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.BOOTSTRAPPING,
           "not all initial members have joined yet; " + describeMissingMembers(view));
     }
     if (view.spec().hibernates()) {
       return Finding.hibernating();
     }
-    Optional<String> givenUp = SiteConflicts.givenUp(view);
+    Optional<String> givenUp = SiteConflicts.describeGivenUpSite(view);
     if (givenUp.isPresent()) {
-      return Finding.no(Reason.SITE_GIVEN_UP, givenUp.get());
+      return Finding.ofFalse(Reason.SITE_GIVEN_UP, givenUp.get());
     }
     Optional<LeaderView> leader = view.confirmedLeader();
     if (leader.isPresent()) {
       Optional<String> corrupt = CorruptAlarms.describe(view);
       if (corrupt.isPresent()) {
-        return Finding.no(Reason.CORRUPT, corrupt.get());
+        return Finding.ofFalse(Reason.CORRUPT, corrupt.get());
       }
-      Optional<String> full = SpaceUse.exceeded(view);
+      Optional<String> full = SpaceUse.describeNoSpaceAlarm(view);
       if (full.isPresent()) {
-        return Finding.no(Reason.SPACE_EXCEEDED, full.get());
+        return Finding.ofFalse(Reason.SPACE_EXCEEDED, full.get());
       }
       PartialFailures failures = new PartialFailures(view);
-      if (failures.has(Reason.WRITES_STALLED)) {
-        return Finding.no(
+      if (failures.hasCause(Reason.WRITES_STALLED)) {
+        return Finding.ofFalse(
             Reason.WRITES_STALLED,
             "%s is the leader, but writes do not commit; see docs/runbooks/sick-member.md%s"
-                .formatted(leader.get().pod(), failures.causes()));
+                .formatted(leader.get().pod(), failures.describeCauses()));
       }
       Health health = input.health().orElseThrow();
       if (hasClientsButNoMember(view, health)) {
-        return Finding.no(
+        return Finding.ofFalse(
             Reason.MEMBERS_UNHEALTHY,
             "the other sites have a quorum, but no member of this site is healthy; its clients must"
                 + " use another site until one is back");
       }
-      return Finding.yes(
+      return Finding.ofTrue(
           Reason.QUORUM_HEALTHY,
           "%s is the leader; %d of %d voters are healthy"
               .formatted(leader.get().pod(), health.healthyCount(), health.voterCount()));
     }
     if (CleanStarts.isPlannedOutage(view)) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.MEMBERS_STARTING,
           "the members are starting after a planned stop and have no leader yet");
     }
     // Tolerate one observation without a leader, which may be a lost packet or a leader transfer.
     return view.memory().leaderMissed()
-        ? withoutLeader(view)
-        : previousIfTrue(view).orElseGet(() -> withoutLeader(view));
+        ? checkWithoutLeader(view)
+        : previousIfTrue(view).orElseGet(() -> checkWithoutLeader(view));
   }
 
   /// Whether this site serves clients but has no healthy voter. A tie-breaker or a leaving site has
@@ -130,13 +130,13 @@ final class AvailableCheck implements ConditionCheck {
     return view.site()
             .filter(site -> site.wantedRole() != SiteSpec.Role.TIE_BREAKER && !site.leaves())
             .isPresent()
-        && health.healthyCount() == health.healthyElsewhere(view);
+        && health.healthyCount() == health.healthyNonLocalCount(view);
   }
 
   private Optional<Finding> previousIfTrue(ClusterView view) {
     return Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
         .filter(condition -> condition.type().equals(type()) && condition.status().equals("True"))
-        .map(condition -> Finding.yes(Reason.QUORUM_HEALTHY, condition.message()))
+        .map(condition -> Finding.ofTrue(Reason.QUORUM_HEALTHY, condition.message()))
         .findFirst();
   }
 
@@ -149,7 +149,7 @@ final class AvailableCheck implements ConditionCheck {
   }
 
   /// Truncates the list of members, so that the remedy still fits in the condition's message.
-  private static String shortened(String members) {
+  private static String truncateMemberList(String members) {
     return members.length() <= MEMBERS_CHARACTERS_MAX
         ? members
         : members.substring(0, MEMBERS_CHARACTERS_MAX) + "...";
@@ -178,7 +178,7 @@ final class AvailableCheck implements ConditionCheck {
                             && view.podOf(member).isEmpty()));
   }
 
-  private static Finding withoutLeader(ClusterView view) {
+  private static Finding checkWithoutLeader(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
     long responding =
         view.answers().values().stream().filter(answer -> answer.response().isPresent()).count()
@@ -198,9 +198,9 @@ final class AvailableCheck implements ConditionCheck {
           "the pods are ready, but no member responds to the operator; check the network path to"
               + " their port 2379");
     }
-    Optional<RestoreSpec.FailedEntry> failed = FailedEntries.reported(view);
+    Optional<RestoreSpec.FailedEntry> failed = FailedEntries.findReported(view);
     if (failed.isPresent()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.QUORUM_LOST,
           "members exit with APPLY_FAILED at Raft log entry %d, and new volumes would not help; do not delete any PVC, and follow docs/runbooks/apply-failed.md with failedEntry: %s"
               .formatted(failed.get().index(), FailedEntries.yaml(failed.get())));
@@ -208,25 +208,25 @@ final class AvailableCheck implements ConditionCheck {
     if (responding < QuorumMath.quorum(voters)) {
       Optional<String> newer = NewerFormat.describe(view);
       if (newer.isPresent()) {
-        return Finding.no(Reason.QUORUM_LOST, newer.get());
+        return Finding.ofFalse(Reason.QUORUM_LOST, newer.get());
       }
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.QUORUM_LOST,
           "%d of %d voters respond, but a quorum needs %d; do not delete any PVC, and bring back %s; %s"
               .formatted(
                   responding,
                   voters,
                   QuorumMath.quorum(voters),
-                  SilentMembers.of(view).map(AvailableCheck::shortened).orElse("the other members"),
+                  SilentMembers.of(view).map(AvailableCheck::truncateMemberList).orElse("the other members"),
                   recoveryAdvice(view, responding)));
     }
-    return Finding.no(
+    return Finding.ofFalse(
         Reason.NO_LEADER,
         "%d of %d voters respond, but there is no confirmed leader%s%s"
             .formatted(
                 responding,
                 voters,
                 SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""),
-                new PartialFailures(view).causes()));
+                new PartialFailures(view).describeCauses()));
   }
 }

@@ -40,37 +40,37 @@ public final class BackupReadyCheck implements ConditionCheck {
   }
 
   private static Finding of(ClusterView view) {
-    if (!SiteOwner.isHere(view)) {
-      return Finding.no(Reason.NO_BACKUP, Backups.suspensionReason(view).orElseThrow());
+    if (!SiteOwner.isThisSite(view)) {
+      return Finding.ofFalse(Reason.NO_BACKUP, Backups.suspensionReason(view).orElseThrow());
     }
     BackupSpec spec = view.spec().backup();
     if (spec == null) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.NO_BACKUP, "spec.backup is not set: the data exists only on the members' volumes");
     }
     return Backups.suspensionReason(view)
-        .map(why -> Finding.no(Reason.BACKUP_PENDING, why))
-        .or(() -> Backups.report(view).map(report -> withEviction(view, of(spec, report))))
-        .orElseGet(() -> withoutAgent(view));
+        .map(why -> Finding.ofFalse(Reason.BACKUP_PENDING, why))
+        .or(() -> Backups.report(view).map(report -> appendRecentEviction(view, of(spec, report))))
+        .orElseGet(() -> checkUnresponsiveAgent(view));
   }
 
-  private static Finding withoutAgent(ClusterView view) {
+  private static Finding checkUnresponsiveAgent(ClusterView view) {
     Earlier earlier = Earlier.of(view, "BackupReady");
     String silence = view.helpers().whyUnresponsive(AuxiliaryPod.BACKUP, view.names());
     return earlier.hasReason(Reason.NO_BACKUP)
             || (earlier.hasReason(Reason.BACKUP_PENDING) && !earlier.hasLasted(AGENT_START_MAX))
-        ? Finding.no(Reason.BACKUP_PENDING, "the backup agent is starting: " + silence)
-        : Finding.no(Reason.BACKUP_AGENT_DOWN, "the backup agent is unavailable: " + silence);
+        ? Finding.ofFalse(Reason.BACKUP_PENDING, "the backup agent is starting: " + silence)
+        : Finding.ofFalse(Reason.BACKUP_AGENT_DOWN, "the backup agent is unavailable: " + silence);
   }
 
   /// Appends a recent eviction of the agent to a failing condition. An agent that is evicted at
   /// every snapshot responds in between and reports no problem, so the cause would otherwise be
   /// hidden.
-  private static Finding withEviction(ClusterView view, Finding found) {
+  private static Finding appendRecentEviction(ClusterView view, Finding found) {
     return found.status().equals("True")
         ? found
-        : Finding.no(
-            found.reason(), found.message() + view.helpers().recentEviction(AuxiliaryPod.BACKUP));
+        : Finding.ofFalse(
+            found.reason(), found.message() + view.helpers().describeRecentEviction(AuxiliaryPod.BACKUP));
   }
 
   private static Finding of(BackupSpec spec, AgentReport report) {
@@ -89,32 +89,32 @@ public final class BackupReadyCheck implements ConditionCheck {
             : "there is no known backup";
     if (report.getProblemsCount() > 0) {
       Problem first = report.getProblems(0);
-      return Finding.no(
+      return Finding.ofFalse(
           first.getKind() == Problem.Kind.STORAGE
               ? Reason.BACKUP_STORAGE_FAILING
               : Reason.BACKUP_FAILING,
           recoveryPoint + "; " + first.getMessage());
     }
     if (spec.rests()) {
-      return Finding.no(Reason.BACKUP_PAUSED, recoveryPoint);
+      return Finding.ofFalse(Reason.BACKUP_PAUSED, recoveryPoint);
     }
     if (!report.hasRestorableUntil()) {
-      return Finding.no(Reason.BACKUP_PENDING, "the first snapshot is in progress");
+      return Finding.ofFalse(Reason.BACKUP_PENDING, "the first snapshot is in progress");
     }
     if (report.getGap()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.BACKUP_GAP,
           recoveryPoint
               + "; the change log has a gap after that, and a new snapshot is in progress");
     }
     return current || !spec.shipsLog()
-        ? Finding.yes(Reason.BACKUP_CURRENT, recoveryPoint + verification(report))
-        : Finding.no(Reason.BACKUP_BEHIND, recoveryPoint + verification(report));
+        ? Finding.ofTrue(Reason.BACKUP_CURRENT, recoveryPoint + describeLastVerification(report))
+        : Finding.ofFalse(Reason.BACKUP_BEHIND, recoveryPoint + describeLastVerification(report));
   }
 
   /// A clause that says when the backup was last verified. It gives a timestamp instead of an age,
   /// so that the status changes only after a new verification.
-  private static String verification(AgentReport report) {
+  private static String describeLastVerification(AgentReport report) {
     return report.hasChainVerifiedAt()
         ? "; the snapshot and the Raft log were last verified against the cluster at "
             + Instant.ofEpochSecond(report.getChainVerifiedAt().getSeconds())

@@ -32,7 +32,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
     ClusterView view = input.view();
     TlsSpec tls = view.spec().tls();
     if (tls == null) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.NO_TLS,
           PlaintextExposure.of(view.spec())
               .map(PlaintextExposure::message)
@@ -42,7 +42,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
     }
     return ProvidedCertificates.problem(view)
         .map(problem ->
-            Finding.no(
+            Finding.ofFalse(
                 problem.pending() ? Reason.CERTIFICATE_NOT_ISSUED : Reason.CERTIFICATE_UNUSABLE,
                 problem.message()))
         .orElseGet(() -> checkIssued(view, tls));
@@ -52,13 +52,13 @@ final class CertificatesReadyCheck implements ConditionCheck {
     List<String> missing = Certificates.missingSecrets(view);
     Optional<Instant> end = Certificates.earliestExpiry(view);
     if (!missing.isEmpty() || end.isEmpty()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.CERTIFICATES_PENDING,
           "waiting for these Secrets to be created: " + String.join(", ", missing));
     }
     for (Plane plane : Plane.values()) {
       if (Certificates.renewalIsOverdue(view, plane)) {
-        return Finding.no(
+        return Finding.ofFalse(
             Reason.CERTIFICATE_EXPIRING,
             "a certificate expires at %s; renew the certificate in Secret %s"
                 .formatted(end.get(), plane.sourceSecret(view.names(), view.spec()).orElseThrow()));
@@ -66,31 +66,31 @@ final class CertificatesReadyCheck implements ConditionCheck {
     }
     Optional<Instant> unrenewed = Certificates.overdueExpiry(view);
     if (unrenewed.isPresent()) {
-      return expiring(view, unrenewed.get());
+      return expiryFinding(view, unrenewed.get());
     }
     Optional<String> copy = CopiedCertificate.expiryWarning(view);
     if (copy.isPresent()) {
-      return Finding.no(Reason.CERTIFICATE_EXPIRING, copy.get());
+      return Finding.ofFalse(Reason.CERTIFICATE_EXPIRING, copy.get());
     }
     String valid =
         "the certificates are valid until %s and %s"
-            .formatted(end.get().atZone(ZoneOffset.UTC).toLocalDate(), renewal(view));
+            .formatted(end.get().atZone(ZoneOffset.UTC).toLocalDate(), describeRenewal(view));
     return tls.plaintextAllowed()
-        ? Finding.yes(
+        ? Finding.ofTrue(
             Reason.PLAINTEXT_ALLOWED,
             "%s; clients without TLS are still accepted, %s"
                 .formatted(valid, describePlaintextClients(view)))
         : Certificates.nextRollover(view)
             .map(due ->
-                Finding.yes(
+                Finding.ofTrue(
                     Reason.AUTHORITY_CHANGING,
                     "%s; a new CA is trusted, and the members may present its certificates from %s (spec.tls.authorityTrustDelay)"
                         .formatted(valid, due.truncatedTo(ChronoUnit.SECONDS))))
-            .orElseGet(() -> Finding.yes(Reason.CERTIFICATES_VALID, valid));
+            .orElseGet(() -> Finding.ofTrue(Reason.CERTIFICATES_VALID, valid));
   }
 
-  private static Finding expiring(ClusterView view, Instant end) {
-    return Finding.no(
+  private static Finding expiryFinding(ClusterView view, Instant end) {
+    return Finding.ofFalse(
         Reason.CERTIFICATE_EXPIRING,
         "a certificate %s at %s; %s"
             .formatted(
@@ -101,7 +101,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
                     : "if this persists, the Progressing condition says why it is not renewed"));
   }
 
-  private static String renewal(ClusterView view) {
+  private static String describeRenewal(ClusterView view) {
     if (view.spec().changesStopped()) {
       return "are not renewed while spec.paused is set";
     }

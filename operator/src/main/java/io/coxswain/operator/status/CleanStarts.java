@@ -34,11 +34,11 @@ final class CleanStarts {
     return !degraded.hasAnyReason(Summary.MEMBER_FAULTS)
         && !isOverdue(degraded)
         && pods.stream()
-            .filter(pod -> !isInTurnElsewhere(view, pod))
+            .filter(pod -> !belongsToRemoteSiteWithTurn(view, pod))
             .allMatch(pod ->
                 view.names().ordinal(pod).isPresent()
                     && !showsError(view, pod)
-                    && isNew(view, pod));
+                    && isPodBeingRecreated(view, pod));
   }
 
   /// Whether the cluster has no leader only because its members start after a planned stop: hibernation, a restore, or the restart of the
@@ -48,7 +48,7 @@ final class CleanStarts {
     boolean onlyVoterRestarts =
         Integer.valueOf(1).equals(view.status().votingMembers())
             && available.hasReason(Reason.QUORUM_HEALTHY)
-            && view.pods().keySet().stream().allMatch(pod -> isNew(view, pod));
+            && view.pods().keySet().stream().allMatch(pod -> isPodBeingRecreated(view, pod));
     boolean planned =
         onlyVoterRestarts
             || available.hasReason(Reason.HIBERNATING)
@@ -59,10 +59,10 @@ final class CleanStarts {
         && view.pods().keySet().stream().noneMatch(pod -> showsError(view, pod));
   }
 
-  private static boolean isInTurnElsewhere(ClusterView view, String described) {
-    return Sites.turn(view).stream()
+  private static boolean belongsToRemoteSiteWithTurn(ClusterView view, String described) {
+    return Sites.currentTurn(view).stream()
         .flatMap(turn ->
-            view.membersElsewhere().stream().filter(member -> member.isInSite(turn.getSite())))
+            view.nonLocalMembers().stream().filter(member -> member.isInSite(turn.getSite())))
         .map(Health::describe)
         .anyMatch(described::equals);
   }
@@ -82,7 +82,7 @@ final class CleanStarts {
   }
 
   /// Whether the pod is terminating, is missing, or has not served yet.
-  private static boolean isNew(ClusterView view, String name) {
+  private static boolean isPodBeingRecreated(ClusterView view, String name) {
     PodView pod = view.pods().get(name);
     if (pod == null || pod.deleting()) {
       return true;

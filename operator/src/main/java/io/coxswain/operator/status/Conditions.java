@@ -70,7 +70,7 @@ final class Conditions {
     Finding ready = Objects.requireNonNull(findings.get("Ready"));
     if (input.decision() instanceof Decision.Rest && !ready.status().equals("True")) {
       // The operator has nothing to do, but "Reconciled" would be wrong.
-      findings.put("Progressing", Finding.no(ready.reason(), ready.message()));
+      findings.put("Progressing", Finding.ofFalse(ready.reason(), ready.message()));
     }
     return findings.entrySet().stream()
         .map(finding -> condition(input.view(), finding.getKey(), finding.getValue()))
@@ -78,7 +78,7 @@ final class Conditions {
   }
 
   /// The previous conditions, with some of them replaced.
-  static List<Condition> replaced(ClusterView view, SequencedMap<String, Finding> findings) {
+  static List<Condition> replaceInPrevious(ClusterView view, SequencedMap<String, Finding> findings) {
     return Stream.concat(
             Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
                 .filter(condition -> !findings.containsKey(condition.type())),

@@ -36,17 +36,17 @@ final class CrashLoops {
             .collect(Collectors.joining("; "));
     return loops.isEmpty()
         ? Optional.empty()
-        : Optional.of(Finding.yes(Reason.MEMBER_CRASH_LOOPING, loops));
+        : Optional.of(Finding.ofTrue(Reason.MEMBER_CRASH_LOOPING, loops));
   }
 
   /// Whether so many voters are crash-looping that the rest cannot form a quorum.
-  static boolean preventQuorum(ClusterView view) {
+  static boolean arePreventingQuorum(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
     return voters - of(view).size() < QuorumMath.quorum(voters);
   }
 
   private static List<PodView> of(ClusterView view) {
-    Collection<String> members = members(view);
+    Collection<String> members = podsToCheck(view);
     // A crash loop stays reported although the container runs briefly at each restart.
     boolean known = Earlier.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);
     return view.pods().values().stream()
@@ -58,7 +58,7 @@ final class CrashLoops {
 
   /// The pods to check for crash loops. Removed members are excluded because they are expected to
   /// exit, and learners because the join deadline covers them.
-  private static Collection<String> members(ClusterView view) {
+  private static Collection<String> podsToCheck(ClusterView view) {
     if (!view.hasFormed()) {
       return view.pods().keySet();
     }

@@ -19,24 +19,24 @@ final class DataLossPossibleCheck implements ConditionCheck {
     ClusterView view = input.view();
     List<RecoveryStatus> recoveries = view.status().knownRecoveries();
     if (recoveries.isEmpty()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.NOTHING_GIVEN_UP, "the cluster has had no quorum recovery or in-place restore");
     }
     RecoveryStatus last = recoveries.getLast();
     String now = Optional.ofNullable(view.status().clusterId()).orElse("");
     boolean open = view.status().openRecovery().isPresent();
     if (!open && view.annotations().acceptedClusterId().equals(Optional.of(now))) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.NOTHING_GIVEN_UP, "the new cluster ID %s was acknowledged".formatted(now));
     }
-    String accept = open ? "" : ". To acknowledge this, run: " + view.names().acceptCommand(now);
+    String accept = open ? "" : ". To acknowledge this, run: " + view.names().acceptClusterIdCommand(now);
     if (Restores.isRestoreRecovery(view, last)) {
-      return Finding.yes(
+      return Finding.ofTrue(
           Reason.RESTORED,
           "cluster %s was restored from a backup at %s; writes after the restore point exist only in the old data%s"
               .formatted(last.lostClusterId(), last.startedAt(), accept));
     }
-    return Finding.yes(
+    return Finding.ofTrue(
         Reason.QUORUM_RECOVERED,
         "%s became the only member at %s, after cluster %s lost its quorum; writes that only the other members had are lost, and clients that saw them must list again%s"
             .formatted(last.survivor(), last.startedAt(), last.lostClusterId(), accept));

@@ -24,32 +24,32 @@ final class DegradedCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     ClusterView view = input.view();
     if (!input.bootstrapped()) {
-      return newerFormat(view)
+      return checkFormatTooNew(view)
           .or(() -> CrashLoops.finding(view))
-          .or(() -> blockedPods(view))
+          .or(() -> checkBlockedPods(view))
           .orElseGet(() -> Finding.bootstrapping(view));
     }
     if (view.spec().hibernates()) {
       return Finding.hibernating();
     }
     return CorruptAlarms.describe(view)
-        .map(alarm -> Finding.yes(Reason.CORRUPT, alarm))
-        .or(() -> newerFormat(view))
+        .map(alarm -> Finding.ofTrue(Reason.CORRUPT, alarm))
+        .or(() -> checkFormatTooNew(view))
         .or(() -> CrashLoops.finding(view))
-        .or(() -> input.health().map(health -> withLeader(view, health)))
-        .or(() -> blockedPods(view))
-        .orElseGet(() -> withoutLeader(view));
+        .or(() -> input.health().map(health -> checkWithLeader(view, health)))
+        .or(() -> checkBlockedPods(view))
+        .orElseGet(() -> checkWithoutLeader(view));
   }
 
-  private static Optional<Finding> newerFormat(ClusterView view) {
-    return NewerFormat.describe(view).map(remedy -> Finding.yes(Reason.FORMAT_TOO_NEW, remedy));
+  private static Optional<Finding> checkFormatTooNew(ClusterView view) {
+    return NewerFormat.describe(view).map(remedy -> Finding.ofTrue(Reason.FORMAT_TOO_NEW, remedy));
   }
 
-  private static Finding withLeader(ClusterView view, Health health) {
+  private static Finding checkWithLeader(ClusterView view, Health health) {
     TreeSet<String> unhealthy = new TreeSet<>(health.unhealthyPods(view));
     unhealthy.addAll(notReadyVoters(view, health));
     if (unhealthy.isEmpty() && !Sites.unmanagedMembers(view).isEmpty()) {
-      return Finding.yes(
+      return Finding.ofTrue(
           Reason.MEMBER_ELSEWHERE,
           "these members are not pods of this cluster: %s"
               .formatted(
@@ -58,10 +58,10 @@ final class DegradedCheck implements ConditionCheck {
                       .collect(Collectors.joining(", "))));
     }
     if (unhealthy.isEmpty()) {
-      return withHealthyMembers(view, health);
+      return checkWithHealthyMembers(view, health);
     }
-    if (CleanStarts.areAllPlanned(view, unhealthy) && SpaceUse.exceeded(view).isEmpty()) {
-      return Finding.no(
+    if (CleanStarts.areAllPlanned(view, unhealthy) && SpaceUse.describeNoSpaceAlarm(view).isEmpty()) {
+      return Finding.ofFalse(
           Reason.MEMBERS_STARTING,
           "waiting for %s to start; %d of %d voters are healthy"
               .formatted(String.join(", ", unhealthy), health.healthyCount(), health.voterCount()));
@@ -73,21 +73,21 @@ final class DegradedCheck implements ConditionCheck {
                     .map(why -> "%s (%s)".formatted(pod, why))
                     .orElse(pod))
             .collect(Collectors.joining(", "));
-    String causes = new PartialFailures(view).causes();
+    String causes = new PartialFailures(view).describeCauses();
     return health.allVotersHealthy()
             || QuorumMath.survivesOneLoss(health.voterCount(), health.healthyCount())
-        ? Finding.yes(
+        ? Finding.ofTrue(
             Reason.MEMBERS_UNHEALTHY,
             "unhealthy: %s; check the pods and their logs%s".formatted(names, causes))
-        : Finding.yes(
+        : Finding.ofTrue(
             Reason.BELOW_QUORUM_MARGIN,
             "%d of %d voters are healthy, and one more failure loses the quorum; bring back %s%s"
                 .formatted(health.healthyCount(), health.voterCount(), names, causes));
   }
 
-  private static Finding withoutLeader(ClusterView view) {
+  private static Finding checkWithoutLeader(ClusterView view) {
     if (CleanStarts.isPlannedOutage(view)) {
-      return Finding.no(Reason.MEMBERS_STARTING, "the members are starting");
+      return Finding.ofFalse(Reason.MEMBERS_STARTING, "the members are starting");
     }
     return Finding.unknown(
         Reason.NO_LEADER,
@@ -95,37 +95,37 @@ final class DegradedCheck implements ConditionCheck {
             + SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""));
   }
 
-  private static Optional<Finding> blockedPods(ClusterView view) {
+  private static Optional<Finding> checkBlockedPods(ClusterView view) {
     return view.podBlockers().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.yes(Reason.PODS_HINDERED, Finding.describePodBlockers(view.podBlockers())));
+            Finding.ofTrue(Reason.PODS_HINDERED, Finding.describePodBlockers(view.podBlockers())));
   }
 
-  private static Finding withHealthyMembers(ClusterView view, Health health) {
-    return SpaceUse.exceeded(view)
-        .map(full -> Finding.yes(Reason.SPACE_EXCEEDED, full))
-        .or(() -> blockedPods(view))
-        .or(() -> partialFailure(view))
+  private static Finding checkWithHealthyMembers(ClusterView view, Health health) {
+    return SpaceUse.describeNoSpaceAlarm(view)
+        .map(full -> Finding.ofTrue(Reason.SPACE_EXCEEDED, full))
+        .or(() -> checkBlockedPods(view))
+        .or(() -> checkPartialFailures(view))
         .or(() ->
-            SpaceUse.runningOut(view).map(soon -> Finding.yes(Reason.SPACE_RUNNING_OUT, soon)))
+            SpaceUse.describeLowSpace(view).map(soon -> Finding.ofTrue(Reason.SPACE_RUNNING_OUT, soon)))
         .orElseGet(() ->
-            Finding.no(
+            Finding.ofFalse(
                 Reason.ALL_MEMBERS_HEALTHY,
                 "all %d voters are ready and caught up".formatted(health.voterCount())));
   }
 
-  private static Optional<Finding> partialFailure(ClusterView view) {
+  private static Optional<Finding> checkPartialFailures(ClusterView view) {
     PartialFailures failures = new PartialFailures(view);
     return Stream.of(Reason.WRONG_MTU, Reason.BROKEN_LINK, Reason.WRITES_STALLED)
-        .filter(failures::has)
+        .filter(failures::hasCause)
         .findFirst()
         .map(cause ->
-            Finding.yes(
+            Finding.ofTrue(
                 cause,
                 "all voters are ready, but replication between them is impaired; see"
                     + " docs/runbooks/sick-member.md"
-                    + failures.causes()));
+                    + failures.describeCauses()));
   }
 
   private static List<String> notReadyVoters(ClusterView view, Health health) {

@@ -9,23 +9,23 @@ import java.util.stream.Collectors;
 ///
 /// @param status `True`, `False` or `Unknown`
 record Finding(String status, Reason reason, String message) {
-  static Finding yes(Reason reason, String message) {
+  static Finding ofTrue(Reason reason, String message) {
     return new Finding("True", reason, message);
   }
 
-  static Finding no(Reason reason, String message) {
+  static Finding ofFalse(Reason reason, String message) {
     return new Finding("False", reason, message);
   }
 
   static Finding hibernating() {
-    return no(
+    return ofFalse(
         Reason.HIBERNATING, "the cluster is hibernated: replicas is 0 and all members are stopped");
   }
 
   /// The finding during bootstrap. A site with `spec.site.join` has no initial members, so it gets
   /// another message.
   static Finding bootstrapping(ClusterView view) {
-    return no(
+    return ofFalse(
         Reason.BOOTSTRAPPING,
         view.spec().joinsSites()
             ? "this site is joining the cluster"
@@ -33,7 +33,7 @@ record Finding(String status, Reason reason, String message) {
   }
 
   static Finding fenced() {
-    return no(
+    return ofFalse(
         Reason.FENCED,
         "the other cluster has taken over, and this one rejects writes; list the lost"
             + " writes, and then create it again as a standby (docs/standby.md)");

@@ -17,12 +17,12 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
 
   @Override
   public Finding check(StatusInput input) {
-    Optional<MemberReport> source = Timings.source(input.view());
+    Optional<MemberReport> source = Timings.sourceReport(input.view());
     Optional<Tuning> tuning = source.flatMap(MemberReport::tuning);
     List<Tuning.Finding> findings = new PartialFailures(input.view()).mergedWith(tuning);
     if (!findings.isEmpty() && findings.getFirst().harmful()) {
       Tuning.Finding worst = findings.getFirst();
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.ofFinding(worst.cause()),
           "since %s: %s%s"
               .formatted(
@@ -36,7 +36,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
           "heartbeats cannot be assessed because there is no confirmed leader");
     }
     return tuning.filter(Tuning::complete).isPresent()
-        ? Finding.yes(
+        ? Finding.ofTrue(
             Reason.HEARTBEATS_IN_TIME,
             "the heartbeat interval and election timeout (%s) fit the measured latencies%s"
                 .formatted(

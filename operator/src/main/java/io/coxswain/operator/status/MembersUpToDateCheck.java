@@ -31,18 +31,18 @@ final class MembersUpToDateCheck implements ConditionCheck {
     return Optional.ofNullable(view.status().version())
         .flatMap(present ->
             Optional.of(WantedVersion.of(view.spec(), present))
-                .filter(wanted -> !WantedVersion.same(wanted, present)))
+                .filter(wanted -> !WantedVersion.haveSameTargetAndImage(wanted, present)))
         .map(wanted ->
-            VersionGuard.refusal(view, wanted)
-                .map(refusal -> Finding.no(Reason.VERSION_REFUSED, refusal))
+            VersionGuard.refusalReason(view, wanted)
+                .map(refusal -> Finding.ofFalse(Reason.VERSION_REFUSED, refusal))
                 .orElseGet(() ->
-                    Finding.no(Reason.ROLLING_OUT, "updating all members to " + wanted.image())));
+                    Finding.ofFalse(Reason.ROLLING_OUT, "updating all members to " + wanted.image())));
   }
 
   private static Finding checkPods(ClusterView view) {
     Rollout rollout = Rollout.of(view);
     if (!rollout.isComplete()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.ROLLING_OUT,
           "these pods do not match the current spec yet: "
               + rollout.outdated().stream().map(PodView::name).collect(Collectors.joining(", ")));
@@ -52,9 +52,9 @@ final class MembersUpToDateCheck implements ConditionCheck {
         .filter(pod -> !view.isReady(pod) && wasRollingOut(view))
         .findFirst()
         .map(pod ->
-            Finding.no(Reason.ROLLING_OUT, pod + " matches the current spec and is starting"))
+            Finding.ofFalse(Reason.ROLLING_OUT, pod + " matches the current spec and is starting"))
         .orElseGet(
-            () -> Finding.yes(Reason.MEMBERS_UP_TO_DATE, "every pod matches the current spec"));
+            () -> Finding.ofTrue(Reason.MEMBERS_UP_TO_DATE, "every pod matches the current spec"));
   }
 
   private static boolean wasRollingOut(ClusterView view) {

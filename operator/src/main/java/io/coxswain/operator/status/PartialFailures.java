@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// immediately, even while a peer starts or stops, so the operator omits brief findings and those
 /// that a pod's state explains.
 final class PartialFailures {
-  private static final Duration LASTING = Duration.ofSeconds(5);
+  private static final Duration DURATION_MIN = Duration.ofSeconds(5);
 
   /// The health findings that are listed before those of the leader's diagnosis, because they can
   /// cause them. Other health findings are listed last, because they may be mere effects.
@@ -56,11 +56,11 @@ final class PartialFailures {
   }
 
   /// The end of a condition's message, which names each cause and culprit. Empty without findings.
-  String causes() {
+  String describeCauses() {
     return describe("; findings: ", findings);
   }
 
-  boolean has(Reason cause) {
+  boolean hasCause(Reason cause) {
     return findings.stream().anyMatch(one -> one.cause().equals(cause.pascalCase()));
   }
 
@@ -90,7 +90,7 @@ final class PartialFailures {
   }
 
   private boolean isShown(io.coxswain.api.telemetry.Finding finding) {
-    if (finding.getPendingMillis() < LASTING.toMillis()) {
+    if (finding.getPendingMillis() < DURATION_MIN.toMillis()) {
       return false;
     }
     if (finding.getCause().equals(HealthFindings.WRITES_STALLED)) {

@@ -12,7 +12,7 @@ final class PausedCheck implements ConditionCheck {
   @Override
   public Finding check(StatusInput input) {
     return input.view().spec().changesStopped()
-        ? Finding.yes(Reason.CHANGES_PAUSED, "spec.paused is true")
-        : Finding.no(Reason.NOT_PAUSED, "reconciliation is not paused");
+        ? Finding.ofTrue(Reason.CHANGES_PAUSED, "spec.paused is true")
+        : Finding.ofFalse(Reason.NOT_PAUSED, "reconciliation is not paused");
   }
 }

@@ -13,12 +13,12 @@ final class ProgressingCheck implements ConditionCheck {
   @Override
   public Finding check(StatusInput input) {
     if (input.outcome() instanceof Outcome.NotDone(String why)) {
-      return Finding.yes(Reason.WAITING_FOR_STORE, input.decision().text() + ": " + why);
+      return Finding.ofTrue(Reason.WAITING_FOR_STORE, input.decision().text() + ": " + why);
     }
     Decision decision = input.decision();
     return switch (decision) {
-      case Decision.Act _, Decision.Wait _ -> Finding.yes(decision.why(), decision.text());
-      case Decision.Blocked _, Decision.Rest _ -> Finding.no(decision.why(), decision.text());
+      case Decision.Act _, Decision.Wait _ -> Finding.ofTrue(decision.conditionReason(), decision.text());
+      case Decision.Blocked _, Decision.Rest _ -> Finding.ofFalse(decision.conditionReason(), decision.text());
     };
   }
 }

@@ -52,27 +52,27 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     }
     if (Earlier.of(view, type()).hasReason(Reason.PRIMARY_NOT_FENCED)
         && Standbys.report(view).filter(ReplicatorReport::hasLocal).isEmpty()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.PRIMARY_NOT_FENCED,
           "the previous primary is not known to be fenced; " + Standbys.unavailableMessage(view));
     }
     return Standbys.report(view)
         .map(report -> of(view, role, report))
-        .orElseGet(() -> unconfirmed(view, Standbys.unavailableMessage(view)));
+        .orElseGet(() -> pendingOrFailingFinding(view, Standbys.unavailableMessage(view)));
   }
 
   /// Records the state of the [BootstrapGate] until the other cluster has responded.
   private Optional<Finding> checkBootstrap(StatusInput input) {
     ClusterView view = input.view();
     Earlier earlier = Earlier.of(view, type());
-    boolean gated = earlier.hasAnyReason(GATED) || GATED.contains(input.decision().why());
+    boolean gated = earlier.hasAnyReason(GATED) || GATED.contains(input.decision().conditionReason());
     if (gated && view.statefulSet().isEmpty()) {
       Optional<Decision> hold = BootstrapGate.check(view);
       if (hold.isPresent()) {
         return hold.map(found ->
             found instanceof Decision.Blocked
-                ? Finding.no(found.why(), found.text())
-                : Finding.unknown(found.why(), found.text()));
+                ? Finding.ofFalse(found.conditionReason(), found.text())
+                : Finding.unknown(found.conditionReason(), found.text()));
       }
     }
     Optional<ReplicatorReport> report = Standbys.report(view);
@@ -82,7 +82,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
       return Optional.empty();
     }
     return Optional.of(
-        Finding.no(
+        Finding.ofFalse(
             Reason.BOOTSTRAP_UNCHECKED,
             "this cluster started without a response from the other one, which may also be a"
                 + " primary"
@@ -100,29 +100,29 @@ final class ReplicationHealthyCheck implements ConditionCheck {
   private Finding of(ClusterView view, Role role, ReplicatorReport report) {
     String problem = problem(view, report);
     if (report.getTakeover().getState() == PairState.TWO_PRIMARIES) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.TWO_PRIMARIES,
           "both clusters accept writes; check spec.standby.remoteEndpoints, and then, in the site"
               + " whose data you give up, run kubectl coxswain fence NAME");
     }
     if (mustFence(role, report)) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.PRIMARY_NOT_FENCED,
           "the previous primary is not fenced and may accept writes" + problem);
     }
     if (report.getLagSeconds() >= LAG_MAX.toSeconds()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.REPLICATION_FAILING,
           "the cluster has not been current for %d s or more%s"
               .formatted(LAG_MAX.toSeconds(), problem));
     }
     if (!report.getCaughtUp()) {
-      return unconfirmed(view, "the replicator has not caught up yet" + problem);
+      return pendingOrFailingFinding(view, "the replicator has not caught up yet" + problem);
     }
     if (role == Role.PRIMARY && Standbys.checksRemote(view)) {
       return checkStandby(view, report);
     }
-    return Finding.yes(
+    return Finding.ofTrue(
         Reason.REPLICATOR_READY,
         role == Role.PRIMARY
             ? "this cluster is the primary; the other cluster's status shows the lag"
@@ -139,37 +139,37 @@ final class ReplicationHealthyCheck implements ConditionCheck {
 
   private Finding checkStandby(ClusterView view, ReplicatorReport report) {
     if (!report.hasTakeover()) {
-      return unconfirmed(view, "the replicator has not checked the other cluster yet");
+      return pendingOrFailingFinding(view, "the replicator has not checked the other cluster yet");
     }
     for (Obstacle obstacle : report.getTakeover().getObstaclesList()) {
       String message = ReplicatorMessages.translate(view, obstacle.getMessage());
-      if (TakeoverReadyCheck.mayPass(obstacle)) {
-        return unconfirmed(view, Reason.STANDBY_NOT_FOLLOWING, message);
+      if (TakeoverReadyCheck.mayBeTransient(obstacle)) {
+        return pendingOrFailingFinding(view, Reason.STANDBY_NOT_FOLLOWING, message);
       }
       if (obstacle.getKind() == Obstacle.Kind.PAIR_STATE) {
-        return Finding.no(Reason.STANDBY_NOT_FOLLOWING, message);
+        return Finding.ofFalse(Reason.STANDBY_NOT_FOLLOWING, message);
       }
     }
     return report.getTakeover().getState() == PairState.FOLLOWING
-        ? Finding.yes(
+        ? Finding.ofTrue(
             Reason.REPLICATOR_READY, "this cluster is the primary, and its standby follows it")
-        : unconfirmed(
+        : pendingOrFailingFinding(
             view,
             Reason.STANDBY_NOT_FOLLOWING,
             "the other cluster has not replicated since the switchover; check its spec.standby");
   }
 
-  private Finding unconfirmed(ClusterView view, String why) {
-    return unconfirmed(view, Reason.REPLICATION_FAILING, why);
+  private Finding pendingOrFailingFinding(ClusterView view, String why) {
+    return pendingOrFailingFinding(view, Reason.REPLICATION_FAILING, why);
   }
 
   /// A restart of the replicator does not end a failure.
-  private Finding unconfirmed(ClusterView view, Reason failure, String why) {
+  private Finding pendingOrFailingFinding(ClusterView view, Reason failure, String why) {
     Earlier earlier = Earlier.of(view, type());
     return earlier.hasStatus("False")
             || (earlier.hasReason(Reason.REPLICATION_PENDING)
                 && earlier.hasLasted(REPLICATOR_START_MAX))
-        ? Finding.no(failure, why)
+        ? Finding.ofFalse(failure, why)
         : Finding.unknown(Reason.REPLICATION_PENDING, why);
   }
 }

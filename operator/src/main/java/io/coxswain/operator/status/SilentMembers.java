@@ -28,21 +28,21 @@ final class SilentMembers {
     String silent =
         Stream.concat(
                 pods.stream()
-                    .filter(pod -> answer(view, pod).flatMap(Answer::response).isEmpty())
-                    .map(pod -> "%s (%s)".formatted(pod, why(view, pod))),
+                    .filter(pod -> pollResult(view, pod).flatMap(Answer::response).isEmpty())
+                    .map(pod -> "%s (%s)".formatted(pod, unresponsiveReason(view, pod))),
                 Sites.unresponsiveMembers(view).stream())
             .collect(Collectors.joining(", "));
     return Optional.of(silent).filter(text -> !text.isEmpty());
   }
 
-  private static String why(ClusterView view, String pod) {
+  private static String unresponsiveReason(ClusterView view, String pod) {
     return LostData.of(view, pod)
         .map(loss -> "it " + loss.description())
         .or(() -> PodTrouble.of(view, pod))
-        .orElseGet(() -> answer(view, pod).map(Answer::failureReason).orElse("it was not queried"));
+        .orElseGet(() -> pollResult(view, pod).map(Answer::failureReason).orElse("it was not queried"));
   }
 
-  private static Optional<Answer<?>> answer(ClusterView view, String pod) {
+  private static Optional<Answer<?>> pollResult(ClusterView view, String pod) {
     return Optional.ofNullable(view.answers().get(pod));
   }
 }

@@ -31,35 +31,35 @@ final class SitesHealthyCheck implements ConditionCheck {
   @Override
   public Finding check(StatusInput input) {
     ClusterView view = input.view();
-    return SiteConflicts.givenUp(view)
-        .map(why -> Finding.no(Reason.SITE_GIVEN_UP, why))
+    return SiteConflicts.describeGivenUpSite(view)
+        .map(why -> Finding.ofFalse(Reason.SITE_GIVEN_UP, why))
         .or(() ->
-            SiteConflicts.nameTaken(view)
-                .or(() -> RegisterSite.pending(view))
-                .map(why -> Finding.no(Reason.JOINING_SITES, why)))
-        .or(() -> unreachable(view))
+            SiteConflicts.describeNameConflict(view)
+                .or(() -> RegisterSite.pendingReason(view))
+                .map(why -> Finding.ofFalse(Reason.JOINING_SITES, why)))
+        .or(() -> checkUnreachableSites(view))
         .or(() ->
-            UnreachableLearner.describe(view).map(why -> Finding.no(Reason.JOINING_SITES, why)))
-        .or(() -> SiteSkew.describe(view).map(why -> Finding.no(Reason.SITE_VERSION_SKEW, why)))
+            UnreachableLearner.describe(view).map(why -> Finding.ofFalse(Reason.JOINING_SITES, why)))
+        .or(() -> SiteSkew.describe(view).map(why -> Finding.ofFalse(Reason.SITE_VERSION_SKEW, why)))
         .orElseGet(() -> checkOwner(view));
   }
 
   /// Reports sites in which no member responds. The site that holds the turn is exempt until
   /// `Degraded` reports a fault, because a one-member site is unreachable during each restart.
-  private static Optional<Finding> unreachable(ClusterView view) {
+  private static Optional<Finding> checkUnreachableSites(ClusterView view) {
     Set<String> silent = new TreeSet<>();
     List<SitesStatus.Member> remote = Sites.remoteMembers(view);
     remote.forEach(member -> silent.add(Objects.requireNonNull(member.site())));
     remote.stream()
         .filter(member -> view.sites().responseAt(member.peerURL()).response().isPresent())
         .forEach(member -> silent.remove(member.site()));
-    Sites.turn(view)
+    Sites.currentTurn(view)
         .filter(_ -> !Earlier.of(view, "Degraded").hasAnyReason(Summary.MEMBER_FAULTS))
         .ifPresent(turn -> silent.remove(turn.getSite()));
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.no(
+            Finding.ofFalse(
                 Reason.SITE_UNREACHABLE,
                 "no member in %s responds to this operator; see docs/sites.md#when-a-site-is-lost. Not responding: %s"
                     .formatted(
@@ -70,22 +70,22 @@ final class SitesHealthyCheck implements ConditionCheck {
   private static Finding checkOwner(ClusterView view) {
     Optional<String> owner = SiteOwner.name(view);
     if (owner.isEmpty()) {
-      return Finding.no(Reason.JOINING_SITES, "the site registers when the cluster has a leader");
+      return Finding.ofFalse(Reason.JOINING_SITES, "the site registers when the cluster has a leader");
     }
     if (!Sites.hasMembers(view, owner.get())) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.NO_OWNER_SITE,
           "no site manages the users, settings and backups; create a StoreTask with takeOwnership"
               + " in one site");
     }
     List<String> ignored = SiteOwner.ignoredFields(view);
     if (!ignored.isEmpty()) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.SITE_SPEC_DIFFERS,
           "this site differs from %s in %s, and the owner's users, limits, timing, quota and backups apply; make the specs equal"
               .formatted(SiteOwner.describe(view), String.join(", ", ignored)));
     }
-    return Finding.yes(
+    return Finding.ofTrue(
         Reason.SITES_CONNECTED,
         "sites with members: %s; the owner is %s"
             .formatted(

@@ -31,10 +31,10 @@ final class SitesStatuses {
     leader.get().report().forSites().placement().getSitesList().stream()
         .filter(SiteMeasurement::hasExpectedWriteMillis)
         .forEach(site ->
-            latencies.put(site.getName(), TwoDigits.of(Math.round(site.getExpectedWriteMillis()))));
+            latencies.put(site.getName(), TwoDigits.round(Math.round(site.getExpectedWriteMillis()))));
     return new SitesStatus(
         SiteOwner.name(view).orElse(null),
-        Sites.turn(view).map(Turn::getSite).orElse(null),
+        Sites.currentTurn(view).map(Turn::getSite).orElse(null),
         Sites.members(view).stream()
             .filter(member ->
                 member.name().length() <= NAME_MAX && member.peerURL().length() <= URL_MAX)

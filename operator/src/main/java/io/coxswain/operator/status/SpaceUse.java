@@ -21,7 +21,7 @@ final class SpaceUse {
   private SpaceUse() {}
 
   /// The cause of a NOSPACE alarm and its remedy; empty if there is no alarm.
-  static Optional<String> exceeded(ClusterView view) {
+  static Optional<String> describeNoSpaceAlarm(ClusterView view) {
     return space(view)
         .filter(space -> !space.fullMembers().isEmpty())
         .map(space -> "writes are rejected (NOSPACE), but reads work: " + remedy(view, space));
@@ -57,13 +57,13 @@ final class SpaceUse {
   }
 
   /// A warning that the quota or the key memory is nearly full; empty if neither is.
-  static Optional<String> runningOut(ClusterView view) {
+  static Optional<String> describeLowSpace(ClusterView view) {
     return space(view)
         .flatMap(space -> {
           if (dataPercent(space) >= WARNED_FROM_PERCENT) {
             return Optional.of(
                 "the data uses %s%s; raise %s or delete keys before writes are rejected"
-                    .formatted(describeUsage(space), growth(space), fieldsToRaise(view)));
+                    .formatted(describeUsage(space), describeGrowth(space), fieldsToRaise(view)));
           }
           return space.keys().percent() >= WARNED_FROM_PERCENT
               ? Optional.of(
@@ -84,22 +84,22 @@ final class SpaceUse {
     String set = store == null ? null : store.quota();
     long quota = set == null ? WantedSpace.quotaBytes(view) : ByteSize.parse(set);
     long doubled = Math.min(size, Long.MAX_VALUE / 4) * 2;
-    String larger = "spec.storage.size to " + quantity(Math.ceilDiv(doubled, MEBIBYTE));
+    String larger = "spec.storage.size to " + formatQuantity(Math.ceilDiv(doubled, MEBIBYTE));
     if (set == null && quota < WantedSpace.QUOTA_BYTES_MAX) {
       return larger;
     }
     return quota / WARNED_FROM_PERCENT * USED_UP_PERCENT < size / 2
-        ? "spec.store.quota to " + quantity(Math.min(2 * quota, size / 2) / MEBIBYTE)
-        : "%s and spec.store.quota to %s".formatted(larger, quantity(doubled / 2 / MEBIBYTE));
+        ? "spec.store.quota to " + formatQuantity(Math.min(2 * quota, size / 2) / MEBIBYTE)
+        : "%s and spec.store.quota to %s".formatted(larger, formatQuantity(doubled / 2 / MEBIBYTE));
   }
 
-  private static String quantity(long mebibytes) {
+  private static String formatQuantity(long mebibytes) {
     return mebibytes > 0 && mebibytes % 1024 == 0
         ? mebibytes / 1024 + "Gi"
         : Math.max(1, mebibytes) + "Mi";
   }
 
-  private static String growth(Space space) {
+  private static String describeGrowth(Space space) {
     return space
         .growthBytesPerHour()
         .map(bytes ->

@@ -18,22 +18,22 @@ final class SpecAcceptedCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     Optional<String> pruned = PrunedFields.describe(input.view());
     if (pruned.isPresent()) {
-      return Finding.no(Reason.FIELDS_PRUNED, pruned.get());
+      return Finding.ofFalse(Reason.FIELDS_PRUNED, pruned.get());
     }
     if (!input.view().specProblems().isEmpty()) {
-      return Finding.no(Reason.SPEC_INVALID, String.join("; ", input.view().specProblems()));
+      return Finding.ofFalse(Reason.SPEC_INVALID, String.join("; ", input.view().specProblems()));
     }
     Optional<String> schedule = BackupSchedule.problem(input.view());
     if (schedule.isPresent()) {
-      return Finding.no(Reason.SPEC_INVALID, schedule.get());
+      return Finding.ofFalse(Reason.SPEC_INVALID, schedule.get());
     }
     return input.decision() instanceof Decision.Blocked(Reason reason, String message)
             && (reason == Reason.NAME_TAKEN
                 || reason == Reason.VERSION_REFUSED
                 || reason == Reason.LIMITS_CONFLICT)
-        ? Finding.no(reason, message)
+        ? Finding.ofFalse(reason, message)
         : TenantPlan.postponementReason(input.view())
-            .map(why -> Finding.yes(Reason.LIMITS_PENDING, why))
-            .orElseGet(() -> Finding.yes(Reason.SPEC_ACCEPTED, "the spec is valid"));
+            .map(why -> Finding.ofTrue(Reason.LIMITS_PENDING, why))
+            .orElseGet(() -> Finding.ofTrue(Reason.SPEC_ACCEPTED, "the spec is valid"));
   }
 }

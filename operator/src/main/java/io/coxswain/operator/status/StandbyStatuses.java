@@ -21,7 +21,7 @@ final class StandbyStatuses {
     }
     Role role = Standbys.role(view).orElse(null);
     List<String> declared =
-        InheritedUsers.declared(view).stream().limit(StandbyStatus.DECLARED_USERS_MAX).toList();
+        InheritedUsers.declaredUsers(view).stream().limit(StandbyStatus.DECLARED_USERS_MAX).toList();
     return new StandbyStatus(
         role,
         Standbys.report(view)

@@ -88,7 +88,7 @@ public final class StatusAssembler {
     Finding failed = Finding.unknown(Reason.PASS_FAILED, why);
     SequencedMap<String, Finding> findings = Summary.of(failed, false);
     findings.putFirst(new ProgressingCheck().type(), failed);
-    return view.status().withConditions(Conditions.replaced(view, findings));
+    return view.status().withConditions(Conditions.replaceInPrevious(view, findings));
   }
 
   private static String selector(ClusterView view) {

@@ -40,7 +40,7 @@ public enum StatusChange {
     boolean firstRoundTrips = !hasRoundTripTimes(before) && hasRoundTripTimes(after);
     // Tools wait for HeartbeatHealthy, so a change from Unknown is written immediately.
     boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
-    if (firstRoundTrips || measuredAgain || !withoutNumbers(before).equals(withoutNumbers(after))) {
+    if (firstRoundTrips || measuredAgain || !withoutMeasurements(before).equals(withoutMeasurements(after))) {
       return MEANINGFUL;
     }
     return assessment(before).equals(assessment(after)) ? NUMBERS : JUDGEMENT;
@@ -68,7 +68,7 @@ public enum StatusChange {
     return Optional.ofNullable(status.conditions()).orElse(List.of()).stream();
   }
 
-  private static StoreClusterStatus withoutNumbers(StoreClusterStatus status) {
+  private static StoreClusterStatus withoutMeasurements(StoreClusterStatus status) {
     return status
         .with()
         .conditions(
@@ -76,24 +76,24 @@ public enum StatusChange {
                 .filter(condition -> !condition.type().equals(MEASURED_CONDITION))
                 .map(StatusChange::withoutGeneration)
                 .toList())
-        .timing(Optional.ofNullable(status.timing()).map(StatusChange::withoutNumbers).orElse(null))
+        .timing(Optional.ofNullable(status.timing()).map(StatusChange::withoutMeasurements).orElse(null))
         .imported(
-            Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null))
+            Optional.ofNullable(status.imported()).map(StatusChange::withoutMeasurements).orElse(null))
         .standby(
-            Optional.ofNullable(status.standby()).map(StatusChange::withoutNumbers).orElse(null))
-        .sites(Optional.ofNullable(status.sites()).map(StatusChange::withoutNumbers).orElse(null))
+            Optional.ofNullable(status.standby()).map(StatusChange::withoutMeasurements).orElse(null))
+        .sites(Optional.ofNullable(status.sites()).map(StatusChange::withoutMeasurements).orElse(null))
         .build();
   }
 
-  private static SitesStatus withoutNumbers(SitesStatus status) {
+  private static SitesStatus withoutMeasurements(SitesStatus status) {
     return status.withExpectedWriteMillis(status.expectedWriteMillis() == null ? null : Map.of());
   }
 
-  private static StandbyStatus withoutNumbers(StandbyStatus status) {
+  private static StandbyStatus withoutMeasurements(StandbyStatus status) {
     return status.withLagSeconds(status.lagSeconds() == null ? null : 0L);
   }
 
-  private static ImportStatus withoutNumbers(ImportStatus status) {
+  private static ImportStatus withoutMeasurements(ImportStatus status) {
     return status.withLagRevisions(status.lagRevisions() == null ? null : 0L);
   }
 
@@ -103,7 +103,7 @@ public enum StatusChange {
         .withObservedGeneration(null);
   }
 
-  private static TimingStatus withoutNumbers(TimingStatus timing) {
+  private static TimingStatus withoutMeasurements(TimingStatus timing) {
     return timing
         .with()
         .rtt(null)

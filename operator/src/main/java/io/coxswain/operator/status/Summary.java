@@ -125,8 +125,8 @@ final class Summary {
 
   static SequencedMap<String, Finding> of(Finding ready, boolean stalled) {
     boolean done = ready.status().equals("True");
-    Finding no = Finding.no(ready.reason(), ready.message());
-    Finding yes = Finding.yes(ready.reason(), ready.message());
+    Finding no = Finding.ofFalse(ready.reason(), ready.message());
+    Finding yes = Finding.ofTrue(ready.reason(), ready.message());
     SequencedMap<String, Finding> summary = new LinkedHashMap<>();
     summary.put("Ready", ready);
     summary.put("Reconciling", done || stalled ? no : yes);
@@ -135,20 +135,20 @@ final class Summary {
   }
 
   private Verdict verdict() {
-    if (Restores.running(view).isPresent()
-        || (view.statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why()))) {
+    if (Restores.runningRestore(view).isPresent()
+        || (view.statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.conditionReason()))) {
       // Report the cause, because the missing volumes and members are only its effects.
-      return notReady(ofDecision());
+      return notReadyVerdict(decisionFinding());
     }
-    return outage()
-        .or(this::memberFault)
-        .or(this::memberElsewhere)
-        .or(this::stuckBootstrap)
-        .or(() -> unmet().map(this::notReady))
+    return checkOutage()
+        .or(this::checkMemberFault)
+        .or(this::checkUnmanagedMember)
+        .or(this::checkStuckBootstrap)
+        .or(() -> firstUnmetRequirement().map(this::notReadyVerdict))
         .orElseGet(() -> new Verdict(ready(), false));
   }
 
-  private Optional<Verdict> outage() {
+  private Optional<Verdict> checkOutage() {
     Finding available = finding("Available");
     if (!OUTAGES.contains(available.reason())) {
       return Optional.empty();
@@ -156,13 +156,13 @@ final class Summary {
     Earlier earlier = Earlier.of(view, "Available");
     boolean permanent =
         PERMANENT_OUTAGES.contains(available.reason())
-            || (available.reason() == Reason.QUORUM_LOST && CrashLoops.preventQuorum(view))
+            || (available.reason() == Reason.QUORUM_LOST && CrashLoops.arePreventingQuorum(view))
             || (available.reason() == Reason.QUORUM_LOST && NewerFormat.describe(view).isPresent())
             || (earlier.hasAnyReason(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
-    return Optional.of(fault(available, permanent));
+    return Optional.of(faultVerdict(available, permanent));
   }
 
-  private Optional<Verdict> memberFault() {
+  private Optional<Verdict> checkMemberFault() {
     Finding degraded = finding("Degraded");
     if (!MEMBER_FAULTS.contains(degraded.reason())) {
       return Optional.empty();
@@ -172,65 +172,65 @@ final class Summary {
         degraded.reason() == Reason.MEMBER_CRASH_LOOPING
             || degraded.reason() == Reason.FORMAT_TOO_NEW
             || (earlier.hasAnyReason(MEMBER_FAULTS) && earlier.hasLasted(SELF_HEALING_MAX));
-    return Optional.of(fault(degraded, permanent));
+    return Optional.of(faultVerdict(degraded, permanent));
   }
 
   /// Reports a member that no StoreCluster manages as `Stalled`. The operator never removes such a
   /// member, so a user must intervene.
-  private Optional<Verdict> memberElsewhere() {
+  private Optional<Verdict> checkUnmanagedMember() {
     return Optional.of(finding("Degraded"))
         .filter(degraded ->
             degraded.reason() == Reason.MEMBER_ELSEWHERE && decision instanceof Decision.Rest)
-        .map(degraded -> fault(degraded, true));
+        .map(degraded -> faultVerdict(degraded, true));
   }
 
   /// Reports a bootstrap that has exceeded its deadline. Restores and imports are exempt, because
   /// they can take arbitrarily long before the members start.
-  private Optional<Verdict> stuckBootstrap() {
+  private Optional<Verdict> checkStuckBootstrap() {
     Earlier earlier = Earlier.of(view, "Available");
     boolean empty = view.status().restore() == null && view.status().imported() == null;
     return Optional.of(finding("Available"))
         .filter(available -> available.reason() == Reason.BOOTSTRAPPING && empty && !isBlocked())
         .filter(_ -> earlier.hasReason(Reason.BOOTSTRAPPING) && earlier.hasLasted(BOOTSTRAP_MAX))
-        .map(available -> fault(available, true));
+        .map(available -> faultVerdict(available, true));
   }
 
   /// @param permanent whether the fault is unlikely to resolve itself
-  private Verdict fault(Finding fault, boolean permanent) {
-    if (REPAIRS.contains(decision.why())) {
-      return notReady(ofDecision());
+  private Verdict faultVerdict(Finding fault, boolean permanent) {
+    if (REPAIRS.contains(decision.conditionReason())) {
+      return notReadyVerdict(decisionFinding());
     }
     return isBlocked() && !decision.text().equals(fault.message())
-        ? notReady(Finding.no(fault.reason(), decision.text() + "; also, " + fault.message()))
+        ? notReadyVerdict(Finding.ofFalse(fault.reason(), decision.text() + "; also, " + fault.message()))
         : new Verdict(
-            Finding.no(fault.reason(), fault.message()),
+            Finding.ofFalse(fault.reason(), fault.message()),
             permanent && !(decision instanceof Decision.Act));
   }
 
   /// The first part of the spec that is not met yet.
-  private Optional<Finding> unmet() {
-    if (isBlocked() && !STOPPED.contains(decision.why())) {
-      return Optional.of(ofDecision());
+  private Optional<Finding> firstUnmetRequirement() {
+    if (isBlocked() && !STOPPED.contains(decision.conditionReason())) {
+      return Optional.of(decisionFinding());
     }
     return NEEDED.stream()
         .map(this::finding)
         .filter(
             finding -> !finding.status().equals("True") && finding.reason() != Reason.HIBERNATING)
         .findFirst()
-        .map(this::withCause)
-        .or(() -> isUnfinished() ? Optional.of(ofDecision()) : Optional.empty())
-        .or(this::missingMembers);
+        .map(this::explainPendingVolumes)
+        .or(() -> isStillApplyingSpec() ? Optional.of(decisionFinding()) : Optional.empty())
+        .or(this::checkMissingMembers);
   }
 
   /// Reports an unbound PVC under the reason of the change in progress, because a new member's PVC
   /// is always unbound at first.
-  private Finding withCause(Finding unmet) {
+  private Finding explainPendingVolumes(Finding unmet) {
     return unmet.reason() == Reason.VOLUMES_PENDING && !(decision instanceof Decision.Rest)
-        ? Finding.no(decision.why(), decision.text() + "; " + unmet.message())
+        ? Finding.ofFalse(decision.conditionReason(), decision.text() + "; " + unmet.message())
         : unmet;
   }
 
-  private Optional<Finding> missingMembers() {
+  private Optional<Finding> checkMissingMembers() {
     List<String> starting =
         view.names().pods(view.spec().wantedReplicas()).stream()
             .filter(pod -> !view.isReady(pod))
@@ -240,10 +240,10 @@ final class Summary {
       return Optional.empty();
     }
     if (!(decision instanceof Decision.Rest)) {
-      return Optional.of(ofDecision());
+      return Optional.of(decisionFinding());
     }
     return Optional.of(
-        Finding.no(
+        Finding.ofFalse(
             Reason.MEMBERS_STARTING,
             starting.isEmpty()
                 ? "waiting for the members and their pods to match the spec"
@@ -254,47 +254,47 @@ final class Summary {
     return WARNINGS.stream()
         .flatMap(reason -> findings.values().stream().filter(one -> one.reason() == reason))
         .findFirst()
-        .map(warning -> Finding.yes(warning.reason(), warning.message()))
-        .or(this::lateHeartbeats)
+        .map(warning -> Finding.ofTrue(warning.reason(), warning.message()))
+        .or(this::checkLateHeartbeats)
         .orElseGet(() ->
             decision instanceof Decision.Rest
-                ? whenIdle()
-                : Finding.yes(decision.why(), decision.text()));
+                ? idleFinding()
+                : Finding.ofTrue(decision.conditionReason(), decision.text()));
   }
 
-  private Finding whenIdle() {
+  private Finding idleFinding() {
     Finding available = finding("Available");
     return available.reason() == Reason.STANDBY
         ? available
-        : Finding.yes(Reason.RECONCILED, "the cluster matches its spec");
+        : Finding.ofTrue(Reason.RECONCILED, "the cluster matches its spec");
   }
 
   /// Warns if `HeartbeatHealthy` has been False for five minutes. Shorter periods are ignored,
   /// because timeout tuning resolves most harmful findings within seconds.
-  private Optional<Finding> lateHeartbeats() {
+  private Optional<Finding> checkLateHeartbeats() {
     Earlier earlier = Earlier.of(view, "HeartbeatHealthy");
     return Optional.of(finding("HeartbeatHealthy"))
         .filter(heartbeats -> heartbeats.status().equals("False"))
         .filter(_ -> earlier.hasStatus("False") && earlier.hasLasted(SELF_HEALING_MAX))
         .map(heartbeats ->
-            Finding.yes(
+            Finding.ofTrue(
                 heartbeats.reason(),
                 "the cluster matches its spec, but HeartbeatHealthy has been False for more than"
                     + " five minutes; its message names the cause"));
   }
 
-  private Verdict notReady(Finding why) {
+  private Verdict notReadyVerdict(Finding why) {
     return new Verdict(why, isBlocked());
   }
 
   /// Whether the decision needs a user's intervention. Hibernation does not, even while its last
   /// pods are stopping.
   private boolean isBlocked() {
-    return decision instanceof Decision.Blocked && decision.why() != Reason.HIBERNATING;
+    return decision instanceof Decision.Blocked && decision.conditionReason() != Reason.HIBERNATING;
   }
 
-  private Finding ofDecision() {
-    return Finding.no(decision.why(), decision.text());
+  private Finding decisionFinding() {
+    return Finding.ofFalse(decision.conditionReason(), decision.text());
   }
 
   private Finding finding(String type) {
@@ -303,8 +303,8 @@ final class Summary {
 
   /// Whether part of the spec is still being applied. Fixed timeouts count until they take effect.
   /// Automatic tuning does not count, because it never finishes.
-  private boolean isUnfinished() {
-    Reason doing = decision.why();
+  private boolean isStillApplyingSpec() {
+    Reason doing = decision.conditionReason();
     boolean fixed = view.spec().wantedTiming().wantedMode() == TimingSpec.Mode.FIXED;
     return UNFINISHED.contains(doing)
         || (view.site().isPresent() && SiteOwner.name(view).isEmpty())

@@ -31,7 +31,7 @@ final class TakeoverReadyCheck implements ConditionCheck {
   }
 
   /// Whether an election or a restart can cause the obstacle.
-  static boolean mayPass(Obstacle obstacle) {
+  static boolean mayBeTransient(Obstacle obstacle) {
     return obstacle.getKind() == Obstacle.Kind.UNREACHABLE
         || obstacle.getKind() == Obstacle.Kind.BEHIND;
   }
@@ -55,34 +55,34 @@ final class TakeoverReadyCheck implements ConditionCheck {
                     .map(obstacle -> ReplicatorMessages.translate(view, obstacle.getMessage())),
                 differences.stream())
             .collect(Collectors.joining(". Also, "));
-    if (differences.isPresent() || !obstacles.stream().allMatch(TakeoverReadyCheck::mayPass)) {
-      return Finding.no(Reason.TAKEOVER_BLOCKED, message);
+    if (differences.isPresent() || !obstacles.stream().allMatch(TakeoverReadyCheck::mayBeTransient)) {
+      return Finding.ofFalse(Reason.TAKEOVER_BLOCKED, message);
     }
     if (!Standbys.checksRemote(view)) {
       return Finding.unknown(Reason.TAKEOVER_UNKNOWN, "the takeover check needs version 0.4");
     }
     if (report.isEmpty()) {
-      return unconfirmed(
+      return unknownOrBlockedFinding(
           view, "the replicator has no result; see the condition ReplicationHealthy");
     }
     if (!obstacles.isEmpty()) {
-      return unconfirmed(view, message);
+      return unknownOrBlockedFinding(view, message);
     }
     if (role != Role.STANDBY) {
-      return Finding.yes(
+      return Finding.ofTrue(
           Reason.TAKEOVER_POSSIBLE,
           "the standby could take over; its own condition also covers its users and limits");
     }
     return SpecDifferences.areKnown(view)
-        ? Finding.yes(Reason.TAKEOVER_POSSIBLE, "this cluster could take over")
-        : unconfirmed(view, "no leader has listed the users and limits");
+        ? Finding.ofTrue(Reason.TAKEOVER_POSSIBLE, "this cluster could take over")
+        : unknownOrBlockedFinding(view, "no leader has listed the users and limits");
   }
 
-  private Finding unconfirmed(ClusterView view, String why) {
+  private Finding unknownOrBlockedFinding(ClusterView view, String why) {
     Earlier earlier = Earlier.of(view, type());
     return earlier.hasStatus("False")
             || (earlier.hasStatus("Unknown") && earlier.hasLasted(UNKNOWN_MAX))
-        ? Finding.no(Reason.TAKEOVER_BLOCKED, why)
+        ? Finding.ofFalse(Reason.TAKEOVER_BLOCKED, why)
         : Finding.unknown(Reason.TAKEOVER_UNKNOWN, why);
   }
 }

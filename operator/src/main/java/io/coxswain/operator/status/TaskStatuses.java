@@ -17,10 +17,10 @@ import java.util.Optional;
 public final class TaskStatuses {
   private TaskStatuses() {}
 
-  public static StoreTaskStatus of(TaskAnswer answer, Instant now) {
-    TaskView task = answer.task();
-    Phase phase = answer.phase();
-    String message = Conditions.truncate(answer.message());
+  public static StoreTaskStatus of(TaskAnswer update, Instant now) {
+    TaskView task = update.task();
+    Phase phase = update.phase();
+    String message = Conditions.truncate(update.message());
     String succeeded = phase == Phase.SUCCEEDED ? "True" : phase.isLast() ? "False" : "Unknown";
     Finding finished = new Finding(phase.isLast() ? "True" : "False", reason(phase), message);
     return StoreTaskStatusBuilder.builder()
@@ -28,7 +28,7 @@ public final class TaskStatuses {
         .act(task.spec().act())
         .phase(phase)
         .message(message)
-        .begun(answer.begun())
+        .begun(update.begun())
         .endedAt(phase.isLast() ? Operations.timestamp(now) : null)
         .conditions(
             List.of(

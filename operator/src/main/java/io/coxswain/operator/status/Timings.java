@@ -35,7 +35,7 @@ final class Timings {
 
   /// The report to take the timing from. It is the leader's, even if a slow network prevents
   /// confirming the leader. Without a leader, it is that of any member with a tuning target.
-  static Optional<MemberReport> source(ClusterView view) {
+  static Optional<MemberReport> sourceReport(ClusterView view) {
     return view.leader()
         .map(LeaderView::report)
         .or(() ->
@@ -50,7 +50,7 @@ final class Timings {
   static @Nullable TimingStatus of(StatusInput input) {
     ClusterView view = input.view();
     TimingStatus before = view.status().timing();
-    return source(view)
+    return sourceReport(view)
         .filter(report ->
             view.confirmedLeader().isPresent()
                 || (before != null && report.timing().epoch() >= before.epoch()))
@@ -141,7 +141,7 @@ final class Timings {
             .filter(last -> last.epoch() == epoch && last.hasSameTimeouts(inForce));
     if (before != null && before.epoch() == epoch) {
       return change
-          .filter(last -> supersedes(last, before))
+          .filter(last -> hasNewReason(last, before))
           .map(last -> new Why(epoch, inForce, last.binding(), last.reason(), before.changedAt()))
           .orElse(new Why(epoch, inForce, before.binding(), before.reason(), before.changedAt()));
     }
@@ -160,7 +160,7 @@ final class Timings {
 
   /// Whether the leader's reason replaces the one in the status. The leader may keep the same
   /// timeouts for a new reason, but one that differs only in its numbers is not worth a write.
-  private static boolean supersedes(Tuning.Proposal change, TimingStatus before) {
+  private static boolean hasNewReason(Tuning.Proposal change, TimingStatus before) {
     return !Binding.FIXED.label().equals(before.binding())
         && !withoutNumbers(change.reason()).equals(withoutNumbers(before.reason()));
   }
@@ -207,6 +207,6 @@ final class Timings {
   }
 
   private static long micros(long nanos) {
-    return TwoDigits.of(NANOSECONDS.toMicros(nanos));
+    return TwoDigits.round(NANOSECONDS.toMicros(nanos));
   }
 }

@@ -41,20 +41,20 @@ final class TopologyHealthyCheck implements ConditionCheck {
       return Finding.unknown(Reason.PLACES_UNKNOWN, "the nodes of the voters are unknown");
     }
     if (all == 1) {
-      return Finding.yes(Reason.MEMBERS_SPREAD, "a one-member cluster runs on one node");
+      return Finding.ofTrue(Reason.MEMBERS_SPREAD, "a one-member cluster runs on one node");
     }
     Function<PodView, Optional<String>> zone =
         pod -> pod.node().map(node -> view.nodes().get(node)).flatMap(NodeView::zone);
     boolean zonesKnown = voters.stream().map(zone).allMatch(Optional::isPresent);
-    return describeCritical("site", votersBySite(view), all)
-        .map(sites -> Finding.no(Reason.SITE_HOLDS_QUORUM, sites))
+    return describeCriticalFailureDomains("site", votersBySite(view), all)
+        .map(sites -> Finding.ofFalse(Reason.SITE_HOLDS_QUORUM, sites))
         .or(() ->
-            describeCritical("node", voters, all, PodView::node)
-                .map(nodes -> Finding.no(Reason.NODE_HOLDS_QUORUM, nodes)))
+            describeCriticalFailureDomains("node", voters, all, PodView::node)
+                .map(nodes -> Finding.ofFalse(Reason.NODE_HOLDS_QUORUM, nodes)))
         .or(() ->
-            describeCritical("zone", voters, all, zone)
-                .map(zones -> Finding.no(Reason.ZONE_HOLDS_QUORUM, zones + tooFewZones(view))))
-        .orElseGet(() -> spread(view, zonesKnown));
+            describeCriticalFailureDomains("zone", voters, all, zone)
+                .map(zones -> Finding.ofFalse(Reason.ZONE_HOLDS_QUORUM, zones + describeTooFewZones(view))))
+        .orElseGet(() -> membersSpreadFinding(view, zonesKnown));
   }
 
   /// The voters' names by site; empty for a single-site cluster.
@@ -70,21 +70,21 @@ final class TopologyHealthyCheck implements ConditionCheck {
                 Collectors.mapping(MemberReport.Listed::name, Collectors.toList())));
   }
 
-  private static Finding spread(ClusterView view, boolean zonesKnown) {
+  private static Finding membersSpreadFinding(ClusterView view, boolean zonesKnown) {
     if (!Sites.remoteMembers(view).isEmpty()) {
-      return Finding.yes(Reason.MEMBERS_SPREAD, "the quorum survives the loss of any one site");
+      return Finding.ofTrue(Reason.MEMBERS_SPREAD, "the quorum survives the loss of any one site");
     }
     String unchecked =
         view.nodes().isEmpty()
             ? "the operator cannot read nodes"
             : "a voter's node has no zone label";
-    return Finding.yes(
+    return Finding.ofTrue(
         Reason.MEMBERS_SPREAD,
         "the quorum survives the loss of any one node"
             + (zonesKnown ? " or zone" : "; zones are not checked because " + unchecked));
   }
 
-  private static String tooFewZones(ClusterView view) {
+  private static String describeTooFewZones(ClusterView view) {
     long zones = view.nodes().values().stream().flatMap(n -> n.zone().stream()).distinct().count();
     return zones < ZONES_NEEDED
         ? "; surviving the loss of any zone takes three zones, and the nodes are in " + zones
@@ -92,7 +92,7 @@ final class TopologyHealthyCheck implements ConditionCheck {
   }
 
   /// Names each node or zone that the quorum depends on; empty if there is none.
-  private static Optional<String> describeCritical(
+  private static Optional<String> describeCriticalFailureDomains(
       String kind, List<PodView> voters, int all, Function<PodView, Optional<String>> place) {
     Map<String, List<String>> podsByPlace = new TreeMap<>();
     for (PodView pod : voters) {
@@ -101,10 +101,10 @@ final class TopologyHealthyCheck implements ConditionCheck {
           .ifPresent(
               name -> podsByPlace.computeIfAbsent(name, _ -> new ArrayList<>()).add(pod.name()));
     }
-    return describeCritical(kind, podsByPlace, all);
+    return describeCriticalFailureDomains(kind, podsByPlace, all);
   }
 
-  private static Optional<String> describeCritical(
+  private static Optional<String> describeCriticalFailureDomains(
       String kind, Map<String, List<String>> podsByPlace, int all) {
     podsByPlace.values().removeIf(pods -> all == 0 || QuorumMath.canCommit(all, all - pods.size()));
     if (podsByPlace.isEmpty()) {

@@ -4,7 +4,7 @@ package io.coxswain.operator.status;
 final class TwoDigits {
   private TwoDigits() {}
 
-  static long of(long value) {
+  static long round(long value) {
     long unit = 1;
     for (long rest = value; rest >= 100; rest /= 10) {
       unit *= 10;

@@ -27,19 +27,19 @@ final class VolumesReadyCheck implements ConditionCheck {
     ClusterView view = input.view();
     List<VolumeView> terminating = TerminatingVolumes.all(view);
     if (!terminating.isEmpty()) {
-      return terminating(terminating);
+      return terminatingFinding(terminating);
     }
     if (input.decision() instanceof Decision.Blocked(Reason reason, String message)
         && (reason == Reason.FOREIGN_VOLUME
             || reason == Reason.VOLUME_KEPT
             || reason == Reason.VOLUME_TOO_SMALL)) {
-      return Finding.no(reason, message);
+      return Finding.ofFalse(reason, message);
     }
     List<VolumeView> ours = view.volumes().values().stream().filter(view::owns).toList();
     List<String> pending =
         ours.stream().filter(volume -> !volume.bound()).map(VolumeView::name).toList();
     if (!pending.isEmpty() || (ours.isEmpty() && !view.siteLeaves())) {
-      return Finding.no(
+      return Finding.ofFalse(
           Reason.VOLUMES_PENDING,
           pending.isEmpty()
               ? "no PVCs exist yet"
@@ -47,16 +47,16 @@ final class VolumesReadyCheck implements ConditionCheck {
                   .formatted(
                       String.join(", ", pending), pending.getFirst(), view.names().namespace()));
     }
-    return migrating(view)
-        .or(() -> resizing(view, ours))
+    return checkMigration(view)
+        .or(() -> checkExpansion(view, ours))
         .orElseGet(() ->
-            Finding.yes(
+            Finding.ofTrue(
                 Reason.VOLUMES_BOUND,
                 "%d PVCs are bound%s".formatted(ours.size(), describeCancelledExpansions(ours))));
   }
 
-  private static Finding terminating(List<VolumeView> volumes) {
-    return Finding.no(
+  private static Finding terminatingFinding(List<VolumeView> volumes) {
+    return Finding.ofFalse(
         Reason.VOLUME_TERMINATING,
         "these PVCs were deleted, and their data is lost when their pods stop: %s. Do not delete or evict %s until the operator has moved the data to new volumes; see docs/runbooks/pvc-deleted.md"
             .formatted(
@@ -64,18 +64,18 @@ final class VolumesReadyCheck implements ConditionCheck {
                 String.join(", ", volumes.stream().map(VolumeView::pod).toList())));
   }
 
-  private static Optional<Finding> migrating(ClusterView view) {
+  private static Optional<Finding> checkMigration(ClusterView view) {
     List<String> pods = VolumeMigration.podsToMigrate(view);
     return pods.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.no(
+            Finding.ofFalse(
                 Reason.MIGRATING_VOLUMES,
                 "migrating %s to new volumes, one at a time%s"
-                    .formatted(String.join(", ", pods), failedExpansion(view, pods))));
+                    .formatted(String.join(", ", pods), describeFailedExpansion(view, pods))));
   }
 
-  private static Optional<Finding> resizing(ClusterView view, List<VolumeView> ours) {
+  private static Optional<Finding> checkExpansion(ClusterView view, List<VolumeView> ours) {
     long wanted = WantedSpace.volumeBytes(view);
     Optional<Finding> refused =
         ours.stream()
@@ -85,7 +85,7 @@ final class VolumesReadyCheck implements ConditionCheck {
                     .map(why -> "%s: %s".formatted(volume.name(), why))
                     .stream())
             .findFirst()
-            .map(message -> Finding.no(Reason.RESIZE_REFUSED, message));
+            .map(message -> Finding.ofFalse(Reason.RESIZE_REFUSED, message));
     if (refused.isPresent()) {
       return refused;
     }
@@ -94,17 +94,17 @@ final class VolumesReadyCheck implements ConditionCheck {
             .filter(volume ->
                 volume.capacityBytes() < wanted
                     && view.names().pods(view.spec().wantedReplicas()).contains(volume.pod()))
-            .map(volume -> volume.name() + progress(volume))
+            .map(volume -> volume.name() + describeExpansionProgress(volume))
             .toList();
     return growing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.no(
+            Finding.ofFalse(
                 Reason.RESIZING,
                 "waiting for the volume expansion of " + String.join(", ", growing)));
   }
 
-  private static String progress(VolumeView volume) {
+  private static String describeExpansionProgress(VolumeView volume) {
     return volume.expansion().fileSystemPendingSince().isPresent()
         ? " (FileSystemResizePending)"
         : providerError(volume);
@@ -114,7 +114,7 @@ final class VolumesReadyCheck implements ConditionCheck {
     return volume.expansion().error().map(" (%s)"::formatted).orElse("");
   }
 
-  private static String failedExpansion(ClusterView view, List<String> pods) {
+  private static String describeFailedExpansion(ClusterView view, List<String> pods) {
     return view.volumes().values().stream()
         .filter(volume -> pods.contains(volume.pod()))
         .flatMap(volume ->

@@ -75,7 +75,7 @@ final class Channels implements AutoCloseable {
     try {
       return endpoint.identity().isEmpty()
           ? InsecureChannelCredentials.create()
-          : endpoint.identity().get().credentials().grpcTls();
+          : endpoint.identity().get().credentials().grpcChannelCredentials();
     } catch (IOException unusable) {
       throw Status.UNAVAILABLE
           .withDescription(unusable.getMessage())

@@ -66,7 +66,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<ReadProof> confirmLeader(Endpoint member) {
-    return attempt(() -> {
+    return tryCall(() -> {
       ResponseHeader header =
           call(member, deadlines.query(), KVGrpc.getRangeMethod(), ReadProbe.REQUEST).getHeader();
       return new ReadProof(new MemberId(header.getMemberId()), header.getRaftTerm());
@@ -76,7 +76,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public Answer<MemberReport> describePeer(Endpoint member) {
     Answer<MemberReport> answer =
-        attempt(() ->
+        tryCall(() ->
             Wire.report(
                 AdminGrpc.newBlockingStub(channels.channelFor(member))
                     .withDeadlineAfter(deadlines.query())
@@ -102,7 +102,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
             .setExpectedVersion(changed.version())
             .setContent(changed.content().toByteString())
             .build();
-    return attempt(
+    return tryCall(
         () -> update(member, AdminGrpc.getUpdateCoordinationMethod(), request).getVersion());
   }
 
@@ -122,7 +122,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public Answer<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
     var request = Wire.request(expectedMembershipIndex, change);
-    return attempt(() ->
+    return tryCall(() ->
         Wire.membership(
             update(leader, AdminGrpc.getChangeMembershipMethod(), request).getMembership()));
   }
@@ -130,14 +130,14 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
     var request = TransferLeadershipRequest.newBuilder().setTargetId(target.value()).build();
-    return attempt(() ->
+    return tryCall(() ->
         new MemberId(
             update(leader, AdminGrpc.getTransferLeadershipMethod(), request).getLeaderId()));
   }
 
   @Override
   public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
-    return attempt(() -> {
+    return tryCall(() -> {
       update(leader, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.request(policy));
       return policy;
     });
@@ -146,21 +146,21 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
     var request = Wire.request(expectedEpoch, timing);
-    return attempt(
+    return tryCall(
         () -> update(member, AdminGrpc.getSetTimingMethod(), request).getTiming().getEpoch());
   }
 
   @Override
   public Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
     var request = Wire.request(settings);
-    return attempt(() ->
+    return tryCall(() ->
         Wire.settings(update(member, AdminGrpc.getConfigureSpaceMethod(), request).getSettings()));
   }
 
   @Override
   public Answer<Integer> raiseFeatureLevel(Endpoint member, int level) {
     var request = RaiseFeatureLevelRequest.newBuilder().setLevel(level).build();
-    return attempt(
+    return tryCall(
         () -> update(member, AdminGrpc.getRaiseFeatureLevelMethod(), request).getLevel());
   }
 
@@ -172,7 +172,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<AuthChange> change(Endpoint member, AuthChange change) {
-    return attempt(() -> {
+    return tryCall(() -> {
       var _ = callWithoutFallback(member, AuthWire.call(change));
       return change;
     });
@@ -181,7 +181,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public void drainClients(Endpoint member) {
     var _ =
-        attempt(() ->
+        tryCall(() ->
             RedirectGrpc.newFutureStub(channels.channelFor(member))
                 .withDeadlineAfter(deadlines.query())
                 .drainClients(DrainClientsRequest.getDefaultInstance()));
@@ -195,7 +195,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   @Override
   public Answer<TenantChange> change(Endpoint member, TenantChange change) {
-    return attempt(() -> {
+    return tryCall(() -> {
       switch (change) {
         case TenantChange.Put(Tenant tenant) ->
             update(member, AdminGrpc.getPutTenantMethod(), TenantWire.request(tenant));
@@ -227,7 +227,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
 
   private <Q extends Message, R extends Message, T> Answer<T> query(
       Endpoint member, MethodDescriptor<Q, R> method, Q request, Function<R, T> convert) {
-    return attempt(() -> convert.apply(call(member, deadlines.query(), method, request)));
+    return tryCall(() -> convert.apply(call(member, deadlines.query(), method, request)));
   }
 
   private <Q extends Message, R extends Message> R update(
@@ -257,11 +257,11 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     }
   }
 
-  private static <T> Answer<T> attempt(Supplier<T> call) {
+  private static <T> Answer<T> tryCall(Supplier<T> call) {
     try {
       return new Answer.Answered<>(call.get());
     } catch (StatusRuntimeException failure) {
-      return Wire.failure(failure);
+      return Wire.toFailedResult(failure);
     }
   }
 }

@@ -219,7 +219,7 @@ final class Wire {
   }
 
   /// Maps a gRPC failure to an [Answer].
-  static <T> Answer<T> failure(StatusRuntimeException failure) {
+  static <T> Answer<T> toFailedResult(StatusRuntimeException failure) {
     Status status = failure.getStatus();
     String why = describe(status);
     return switch (status.getCode()) {

@@ -19,9 +19,9 @@ import java.util.Optional;
 public final class CarryOutTask implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
-    return current(situation)
+    return currentTask(situation)
         .flatMap(task ->
-            switch (verdict(situation, task)) {
+            switch (evaluateTask(situation, task)) {
               case TaskVerdict.Begin(Begun begun, String message) ->
                   Optional.of(
                       new Decision.Act(
@@ -38,9 +38,9 @@ public final class CarryOutTask implements Rule {
   /// @param decision the decision to report on the current task: its own step or wait, or whatever
   ///     preempts it. Other tasks report their own wait, or that they are queued.
   public static List<TaskAnswer> statuses(Situation situation, Decision decision) {
-    Optional<TaskView> current = current(situation);
+    Optional<TaskView> current = currentTask(situation);
     return situation.view().tasks().orElse(List.of()).stream()
-        .filter(task -> !begins(decision, task))
+        .filter(task -> !isTaskStart(decision, task))
         .map(task ->
             status(
                 situation,
@@ -57,7 +57,7 @@ public final class CarryOutTask implements Rule {
       Situation situation, TaskView task, boolean isCurrent, String waitsFor) {
     Begun begun = task.status().begun();
     Phase phase = begun == null ? Phase.WAITING : Phase.RUNNING;
-    return switch (verdict(situation, task)) {
+    return switch (evaluateTask(situation, task)) {
       case TaskVerdict.End(Phase last, String message) ->
           new TaskAnswer(task, last, begun, message);
       case TaskVerdict.Next(Decision.Wait wait) when !isCurrent ->
@@ -66,12 +66,12 @@ public final class CarryOutTask implements Rule {
     };
   }
 
-  private static boolean begins(Decision decision, TaskView task) {
+  private static boolean isTaskStart(Decision decision, TaskView task) {
     return decision instanceof Decision.Act(Step.BeginTask(TaskAnswer answer), Reason _, String _)
         && answer.task().equals(task);
   }
 
-  private static Optional<TaskView> current(Situation situation) {
+  private static Optional<TaskView> currentTask(Situation situation) {
     List<TaskView> tasks = situation.view().tasks().orElse(List.of());
     return tasks.stream()
         .filter(task -> hasPriority(situation, task))
@@ -79,16 +79,16 @@ public final class CarryOutTask implements Rule {
         .or(() -> tasks.stream().filter(task -> task.status().begun() != null).findFirst())
         .or(() ->
             tasks.stream()
-                .filter(task -> verdict(situation, task) instanceof TaskVerdict.Begin)
+                .filter(task -> evaluateTask(situation, task) instanceof TaskVerdict.Begin)
                 .findFirst())
         .or(() ->
             tasks.stream()
                 .filter(
-                    task -> verdict(situation, task) instanceof TaskVerdict.Next(Decision.Act _))
+                    task -> evaluateTask(situation, task) instanceof TaskVerdict.Next(Decision.Act _))
                 .findFirst())
         .or(() ->
             tasks.stream()
-                .filter(task -> verdict(situation, task) instanceof TaskVerdict.Next)
+                .filter(task -> evaluateTask(situation, task) instanceof TaskVerdict.Next)
                 .findFirst());
   }
 
@@ -98,7 +98,7 @@ public final class CarryOutTask implements Rule {
     if (task.spec().endTurn() == null && task.spec().giveUpSite() == null) {
       return false;
     }
-    TaskVerdict verdict = verdict(situation, task);
+    TaskVerdict verdict = evaluateTask(situation, task);
     return verdict instanceof TaskVerdict.Begin
         || verdict instanceof TaskVerdict.Next(Decision.Act _);
   }
@@ -107,7 +107,7 @@ public final class CarryOutTask implements Rule {
     return !view.now().isBefore(task.deadline());
   }
 
-  private static TaskVerdict verdict(Situation situation, TaskView task) {
+  private static TaskVerdict evaluateTask(Situation situation, TaskView task) {
     Begun begun = task.status().begun();
     Phase unfinished = begun == null ? Phase.REJECTED : Phase.FAILED;
     if (!task.problems().isEmpty()) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// Ends the turn of a site whose operator is down.
 record EndTurnTask(String site) implements SiteTask {
   @Override
-  public Optional<String> objection(Situation situation, SiteRecord record) {
+  public Optional<String> rejectionReason(Situation situation, SiteRecord record) {
     return SiteTask.checkIsOtherSite(situation.view(), record, site)
         .or(() ->
             Optional.of("site %s does not have the turn".formatted(site))
@@ -16,10 +16,10 @@ record EndTurnTask(String site) implements SiteTask {
   }
 
   @Override
-  public TaskVerdict next(Situation situation, SiteRecord record) {
+  public TaskVerdict planNextStep(Situation situation, SiteRecord record) {
     SiteRecord ended = record.withoutTurnOf(site);
     return ended.equals(record)
         ? new TaskVerdict.End(Phase.SUCCEEDED, "the turn of site %s has ended".formatted(site))
-        : SiteTask.write(ended, "ending the turn of site " + site);
+        : SiteTask.planRecordUpdate(ended, "ending the turn of site " + site);
   }
 }

@@ -24,10 +24,10 @@ record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskAct {
       return TaskVerdict.reject(
           "fence.clusterId differs from status.clusterId; check that this is the right site");
     }
-    if (ReplicatorRequest.report(view).isEmpty()) {
+    if (ReplicatorRequest.replicatorReport(view).isEmpty()) {
       return ReplicatorRequest.awaitReplicator(view);
     }
-    return takeover(view).filter(found -> found.getState() == PairState.TWO_PRIMARIES).isPresent()
+    return takeoverReport(view).filter(found -> found.getState() == PairState.TWO_PRIMARIES).isPresent()
         ? new TaskVerdict.Begin(
             StoreTaskStatusBegunBuilder.builder().at(Operations.timestamp(view.now())).build(),
             "fencing this cluster")
@@ -41,17 +41,17 @@ record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskAct {
     ClusterView view = situation.view();
     ReplicatorRequest request = new ReplicatorRequest("fence-" + uid, "fence");
     return request
-        .progress(view)
+        .currentVerdict(view)
         .orElseGet(() ->
-            takeover(view).isPresent()
-                ? request.send(view)
+            takeoverReport(view).isPresent()
+                ? request.planSend(view)
                 : ReplicatorRequest.awaitReplicator(view));
   }
 
   /// The replicator's takeover report. Release 0.3 sends none, and must not get a fence request,
   /// which it would mistake for a switchover.
-  private static Optional<TakeoverReport> takeover(ClusterView view) {
-    return ReplicatorRequest.report(view)
+  private static Optional<TakeoverReport> takeoverReport(ClusterView view) {
+    return ReplicatorRequest.replicatorReport(view)
         .filter(ReplicatorReport::hasTakeover)
         .map(ReplicatorReport::getTakeover);
   }

@@ -27,11 +27,11 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements 
       return TaskVerdict.reject("the cluster is not importing from etcd");
     }
     if (!Imports.isHealthy(view)) {
-      return TaskVerdict.hold(Imports.describe(view));
+      return TaskVerdict.waitBecause(Imports.describe(view));
     }
     int needed = Boolean.TRUE.equals(spec.allowFewerMembers()) ? 1 : view.spec().wantedReplicas();
     return situation.health().filter(health -> health.healthyCount() >= needed).isEmpty()
-        ? TaskVerdict.hold("the switchover is waiting for %d healthy voters".formatted(needed))
+        ? TaskVerdict.waitBecause("the switchover is waiting for %d healthy voters".formatted(needed))
         : new TaskVerdict.Begin(
             StoreTaskStatusBegunBuilder.builder().at(Operations.timestamp(view.now())).build(),
             "switching over from etcd");
@@ -54,7 +54,7 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements 
       return new TaskVerdict.End(Phase.FAILED, attempt.get().getMessage());
     }
     if (!Imports.isHealthy(view)) {
-      return TaskVerdict.hold(Imports.describe(view));
+      return TaskVerdict.waitBecause(Imports.describe(view));
     }
     return view.helpers()
         .activePod(AuxiliaryPod.IMPORT)
@@ -66,6 +66,6 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements 
                     new Step.OrderSwitch(address, uid),
                     Reason.IMPORTING,
                     "requesting the switchover from the importer")))
-        .orElseGet(() -> TaskVerdict.hold("the importer is switching over"));
+        .orElseGet(() -> TaskVerdict.waitBecause("the importer is switching over"));
   }
 }

@@ -18,17 +18,17 @@ import java.util.stream.Stream;
 /// Marks a lost site as given up, so that its operator cannot add members again, and then removes its members.
 record GiveUpSiteTask(String site) implements SiteTask {
   @Override
-  public Optional<String> objection(Situation situation, SiteRecord record) {
+  public Optional<String> rejectionReason(Situation situation, SiteRecord record) {
     return SiteTask.checkIsOtherSite(situation.view(), record, site)
-        .or(() -> isMarked(record) ? Optional.empty() : objectionIfAlive(situation));
+        .or(() -> isGivenUp(record) ? Optional.empty() : rejectionReasonIfHealthy(situation));
   }
 
   @Override
-  public TaskVerdict next(Situation situation, SiteRecord record) {
-    if (!isMarked(record)) {
-      return objectionIfAlive(situation)
+  public TaskVerdict planNextStep(Situation situation, SiteRecord record) {
+    if (!isGivenUp(record)) {
+      return rejectionReasonIfHealthy(situation)
           .<TaskVerdict>map(why -> new TaskVerdict.End(Phase.FAILED, why))
-          .orElseGet(() -> SiteTask.write(marked(record), "giving up site " + site));
+          .orElseGet(() -> SiteTask.planRecordUpdate(markGivenUp(record), "giving up site " + site));
     }
     String ownerless =
         record.content().getOwner().equals(site)
@@ -36,7 +36,7 @@ record GiveUpSiteTask(String site) implements SiteTask {
             : "";
     return members(situation)
         .min(Comparator.comparing(member -> situation.isHealthy(member)))
-        .map(member -> remove(situation, member))
+        .map(member -> planMemberRemoval(situation, member))
         .orElseGet(() ->
             new TaskVerdict.End(
                 Phase.SUCCEEDED,
@@ -44,18 +44,18 @@ record GiveUpSiteTask(String site) implements SiteTask {
                     .formatted(site, ownerless)));
   }
 
-  private boolean isMarked(SiteRecord record) {
+  private boolean isGivenUp(SiteRecord record) {
     return record.site(site).filter(RegisteredSite::getGivenUp).isPresent();
   }
 
-  private SiteRecord marked(SiteRecord record) {
+  private SiteRecord markGivenUp(SiteRecord record) {
     String uid = record.site(site).map(RegisteredSite::getUid).orElse("");
     return record
         .with(RegisteredSite.newBuilder().setName(site).setUid(uid).setGivenUp(true).build())
         .withoutTurnOf(site);
   }
 
-  private Optional<String> objectionIfAlive(Situation situation) {
+  private Optional<String> rejectionReasonIfHealthy(Situation situation) {
     return members(situation)
         .filter(member -> situation.isHealthy(member))
         .findFirst()
@@ -66,18 +66,18 @@ record GiveUpSiteTask(String site) implements SiteTask {
 
   /// Checks the quorum and the leader first, because the site may have returned since it was
   /// marked.
-  private static TaskVerdict remove(Situation situation, MemberReport.Listed member) {
+  private static TaskVerdict planMemberRemoval(Situation situation, MemberReport.Listed member) {
     Health health = situation.health().orElseThrow();
     MemberReport leader = situation.view().confirmedLeader().orElseThrow().report();
     if (leader.membership().changing()
         || (situation.isHealthy(member)
             && !QuorumMath.mayRemoveHealthy(health.voterCount(), health.healthyCount()))) {
-      return TaskVerdict.hold(
+      return TaskVerdict.waitBecause(
           "%s is removed when the other members form a quorum without it".formatted(member.name()));
     }
     return new TaskVerdict.Next(
         leader.memberId().equals(member.memberId())
-            ? LeaderTransfer.from(
+            ? LeaderTransfer.planAwayFrom(
                 situation, member.memberId(), Reason.TASK_IN_PROGRESS, "it is removed")
             : new Decision.Act(
                 new Step.RemoveMember(
@@ -87,6 +87,6 @@ record GiveUpSiteTask(String site) implements SiteTask {
   }
 
   private Stream<MemberReport.Listed> members(Situation situation) {
-    return situation.view().membersElsewhere().stream().filter(member -> member.isInSite(site));
+    return situation.view().nonLocalMembers().stream().filter(member -> member.isInSite(site));
   }
 }

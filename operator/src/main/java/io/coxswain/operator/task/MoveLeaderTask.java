@@ -28,20 +28,20 @@ record MoveLeaderTask(MoveLeader spec) implements TaskAct {
   public TaskVerdict begin(Situation situation) {
     Optional<LeaderView> leader = situation.view().confirmedLeader();
     if (leader.isEmpty()) {
-      return TaskVerdict.hold(NO_LEADER);
+      return TaskVerdict.waitBecause(NO_LEADER);
     }
     Optional<TaskVerdict> obstacle =
-        Optional.ofNullable(spec.to()).flatMap(to -> obstacle(situation, leader.get(), to));
+        Optional.ofNullable(spec.to()).flatMap(to -> checkTarget(situation, leader.get(), to));
     return obstacle.orElseGet(() ->
         LeaderTransfer.localSuccessor(
                 situation, other -> isCandidate(situation, leader.get(), other))
             .map(successor -> begin(situation, leader.get(), successor))
-            .orElseGet(() -> withoutSuccessor(situation)));
+            .orElseGet(() -> noSuccessorVerdict(situation)));
   }
 
   /// The task's result if the named member is unknown, already leads or would not keep leadership;
   /// otherwise empty.
-  private static Optional<TaskVerdict> obstacle(Situation situation, LeaderView leader, String to) {
+  private static Optional<TaskVerdict> checkTarget(Situation situation, LeaderView leader, String to) {
     MemberReport.Listed member = situation.members().get(to);
     if (member == null) {
       return TaskAct.rejectIfNotMember(situation, to);
@@ -79,11 +79,11 @@ record MoveLeaderTask(MoveLeader spec) implements TaskAct {
             .formatted(leader.pod(), situation.podOf(successor)));
   }
 
-  private TaskVerdict withoutSuccessor(Situation situation) {
+  private TaskVerdict noSuccessorVerdict(Situation situation) {
     if (situation.health().orElseThrow().voterCount() == 1) {
       return TaskVerdict.reject("there is no other voter; set spec.replicas to 3 first");
     }
-    return TaskVerdict.hold(
+    return TaskVerdict.waitBecause(
         "waiting for %s to be a healthy voter that is not being removed"
             .formatted(Objects.requireNonNullElse(spec.to(), "another member")));
   }
@@ -92,7 +92,7 @@ record MoveLeaderTask(MoveLeader spec) implements TaskAct {
   public TaskVerdict advance(Situation situation, Begun begun) {
     Optional<LeaderView> leader = situation.view().confirmedLeader();
     if (leader.isEmpty()) {
-      return TaskVerdict.hold(NO_LEADER);
+      return TaskVerdict.waitBecause(NO_LEADER);
     }
     String present = leader.get().report().memberId().toString();
     if (present.equals(begun.memberId())) {
@@ -114,6 +114,6 @@ record MoveLeaderTask(MoveLeader spec) implements TaskAct {
                     Reason.TASK_IN_PROGRESS,
                     "transferring leadership from %s to %s, as requested by a StoreTask"
                         .formatted(leader.get().pod(), situation.podOf(successor)))))
-        .orElseGet(() -> withoutSuccessor(situation));
+        .orElseGet(() -> noSuccessorVerdict(situation));
   }
 }

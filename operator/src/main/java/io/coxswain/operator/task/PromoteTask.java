@@ -24,7 +24,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
       return TaskVerdict.reject("the cluster has no spec.standby; see docs/standby.md");
     }
     if (view.confirmedLeader().isEmpty()) {
-      return TaskVerdict.hold("the promotion is waiting for this cluster to have a leader");
+      return TaskVerdict.waitBecause("the promotion is waiting for this cluster to have a leader");
     }
     if (!Standbys.rejectsWrites(view)) {
       return TaskVerdict.reject(
@@ -39,14 +39,14 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
   private Optional<TaskVerdict> checkDifferences(ClusterView view) {
     // Both clusters reject writes until an interrupted switchover is finished.
     boolean resumes =
-        ReplicatorRequest.report(view)
+        ReplicatorRequest.replicatorReport(view)
             .filter(report -> report.getLocal().getState().getSuccessor() != 0)
             .isPresent();
     if (spec.forces() || Boolean.TRUE.equals(spec.acceptDifferences()) || resumes) {
       return Optional.empty();
     }
     if (!SpecDifferences.areKnown(view)) {
-      return Optional.of(TaskVerdict.hold("waiting for the leader to list its users and limits"));
+      return Optional.of(TaskVerdict.waitBecause("waiting for the leader to list its users and limits"));
     }
     return SpecDifferences.describe(view)
         .map(differences ->
@@ -57,7 +57,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
   }
 
   private TaskVerdict start(ClusterView view) {
-    return ReplicatorRequest.report(view)
+    return ReplicatorRequest.replicatorReport(view)
         .<TaskVerdict>map(report ->
             new TaskVerdict.Begin(
                 StoreTaskStatusBegunBuilder.builder()
@@ -73,11 +73,11 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
   @Override
   public TaskVerdict advance(Situation situation, Begun begun) {
     ClusterView view = situation.view();
-    ReplicatorReport report = ReplicatorRequest.report(view).orElse(null);
+    ReplicatorReport report = ReplicatorRequest.replicatorReport(view).orElse(null);
     if (report == null) {
       return ReplicatorRequest.awaitReplicator(view);
     }
-    Optional<TaskVerdict> progress = request().progress(view);
+    Optional<TaskVerdict> progress = request().currentVerdict(view);
     if (progress.isPresent()) {
       return progress.get();
     }
@@ -91,7 +91,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
     }
     return missingConsent(view)
         .<TaskVerdict>map(why -> new TaskVerdict.End(Phase.FAILED, why))
-        .orElseGet(() -> request().send(view));
+        .orElseGet(() -> request().planSend(view));
   }
 
   /// A replicator of release 0.3 promotes a fenced cluster without consent, so the operator checks it.

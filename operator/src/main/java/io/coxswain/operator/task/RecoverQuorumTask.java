@@ -61,14 +61,14 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
             .filter(one -> spec.survivor() == null || spec.survivor().equals(one.getKey()))
             .max(LONGEST_LOG);
     if (survivor.isEmpty()) {
-      return TaskVerdict.hold(
+      return TaskVerdict.waitBecause(
           "waiting for %s to respond, because the recovery needs a survivor"
               .formatted(Objects.requireNonNullElse(spec.survivor(), "at least one member")));
     }
     String pod = survivor.get().getKey();
     MemberReport report = survivor.get().getValue();
     List<String> otherSites =
-        inOtherSites(view, report)
+        membersInOtherSites(view, report)
             .map(member -> member.site().getName())
             .distinct()
             .sorted()
@@ -79,8 +79,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
               + " once their members are stopped permanently, set recoverQuorum.abandonSites to "
               + otherSites);
     }
-    return obstacle(view, responding, report)
-        .map(TaskVerdict::hold)
+    return reasonToWait(view, responding, report)
+        .map(TaskVerdict::waitBecause)
         .orElseGet(() ->
             new TaskVerdict.Begin(
                 StoreTaskStatusBegunBuilder.builder()
@@ -106,7 +106,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
             .findFirst();
     if (recovery.isPresent()) {
       return recovery.equals(view.status().openRecovery())
-          ? TaskVerdict.hold(
+          ? TaskVerdict.waitBecause(
               "waiting for %s to become the leader of the recovered cluster".formatted(pod))
           : new TaskVerdict.End(
               Phase.SUCCEEDED,
@@ -122,9 +122,9 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
     Map<String, MemberReport> responding = respondingMembers(view);
     MemberReport report = responding.get(pod);
     return report == null
-        ? TaskVerdict.hold(pod + " was chosen as the survivor but has stopped responding")
-        : obstacle(view, responding, report)
-            .map(TaskVerdict::hold)
+        ? TaskVerdict.waitBecause(pod + " was chosen as the survivor but has stopped responding")
+        : reasonToWait(view, responding, report)
+            .map(TaskVerdict::waitBecause)
             .orElseGet(() ->
                 new TaskVerdict.Next(
                     new Decision.Act(
@@ -139,7 +139,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
                             .formatted(pod, report.clusterId()))));
   }
 
-  private static Stream<MemberReport.Listed> inOtherSites(ClusterView view, MemberReport survivor) {
+  private static Stream<MemberReport.Listed> membersInOtherSites(ClusterView view, MemberReport survivor) {
     return survivor.membership().members().stream()
         .filter(member ->
             view.site().isPresent()
@@ -180,11 +180,11 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
   /// Why the recovery must wait; empty if it may start.
   ///
   /// @param survivor the survivor's report, which supplies the list of voters
-  private static Optional<String> obstacle(
+  private static Optional<String> reasonToWait(
       ClusterView view, Map<String, MemberReport> responding, MemberReport survivor) {
     List<MemberReport.Listed> voters =
         survivor.membership().members().stream().filter(member -> !member.learner()).toList();
-    List<MemberReport.Listed> abandoned = inOtherSites(view, survivor).toList();
+    List<MemberReport.Listed> abandoned = membersInOtherSites(view, survivor).toList();
     Optional<MemberReport.Listed> running =
         abandoned.stream()
             .filter(member -> view.sites().report(member.memberId()).isPresent())
@@ -224,7 +224,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
               + ", and a recovery restarts the survivor"
               + runbook);
     }
-    return TerminatingVolumes.obstacle(view)
+    return TerminatingVolumes.reasonNotToStopAll(view)
         .filter(_ -> LastKnownList.isLearner(view, survivor))
         .map(danger ->
             "%s, and the survivor %s is a learner that may lack that data%s"

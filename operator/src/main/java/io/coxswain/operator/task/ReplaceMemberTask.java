@@ -37,7 +37,7 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
     ClusterView view = situation.view();
     String pod = spec.member();
     if (situation.health().isEmpty()) {
-      return TaskVerdict.hold(NO_LEADER);
+      return TaskVerdict.waitBecause(NO_LEADER);
     }
     Optional<TaskVerdict> rejection = TaskAct.rejectIfNotMember(situation, pod);
     if (rejection.isPresent()) {
@@ -55,10 +55,10 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
     }
     OperationStatus other = view.status().operation();
     if (other != null) {
-      return TaskVerdict.hold("waiting for the operation in progress on " + other.member());
+      return TaskVerdict.waitBecause("waiting for the operation in progress on " + other.member());
     }
-    return obstacle(situation, id)
-        .map(TaskVerdict::hold)
+    return reasonToWait(situation, id)
+        .map(TaskVerdict::waitBecause)
         .orElseGet(() ->
             new TaskVerdict.Begin(
                 StoreTaskStatusBegunBuilder.builder()
@@ -73,7 +73,7 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
     ClusterView view = situation.view();
     String pod = spec.member();
     if (situation.health().isEmpty()) {
-      return TaskVerdict.hold(NO_LEADER);
+      return TaskVerdict.waitBecause(NO_LEADER);
     }
     Optional<MemberReport.Listed> present = Optional.ofNullable(situation.members().get(pod));
     Optional<MemberId> old =
@@ -83,17 +83,17 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
     if (old.isPresent()) {
       return Removals.awaitingCleanup(view)
           .map(other -> "waiting for the pod and PVC of %s to be deleted".formatted(other.member()))
-          .or(() -> obstacle(situation, old.get()))
-          .map(TaskVerdict::hold)
+          .or(() -> reasonToWait(situation, old.get()))
+          .map(TaskVerdict::waitBecause)
           .orElseGet(() ->
               new TaskVerdict.Next(
-                  Removals.next(
+                  Removals.planNextStep(
                       situation,
                       Operations.begin(
                           view,
                           OperationStatus.Type.REPLACE_ON_REQUEST,
                           pod,
-                          Removals.withVolume(view, pod, old.get())),
+                          Removals.leavingWithVolume(view, pod, old.get())),
                       Reason.REPLACING,
                       "a new member will replace it")));
     }
@@ -104,13 +104,13 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
             "%s %s"
                 .formatted(
                     pod, votes ? "was replaced, and the new member is a voter" : "was removed"))
-        : TaskVerdict.hold(
+        : TaskVerdict.waitBecause(
             "the old %s was removed; a new member joins in its place, even after the task's deadline"
                 .formatted(pod));
   }
 
   /// Why the member cannot be removed yet; empty if it can.
-  private Optional<String> obstacle(Situation situation, MemberId id) {
+  private Optional<String> reasonToWait(Situation situation, MemberId id) {
     Health health = situation.health().orElseThrow();
     int voters = health.voterCount();
     int healthy = health.healthyCount();
@@ -125,16 +125,16 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
               .formatted(spec.member(), String.join(", ", health.unhealthyPods(situation.view()))));
     }
     // No pod is ready under the CORRUPT alarm, so waiting for stable members would never end.
-    return isHealthy && !CorruptAlarms.blames(situation.view(), id)
-        ? safeCopyNeeded(situation.view())
-            .or(() -> StabilityGate.of(situation, spec.member() + " is replaced"))
+    return isHealthy && !CorruptAlarms.isRaisedFor(situation.view(), id)
+        ? checkTerminatingVolumes(situation.view())
+            .or(() -> StabilityGate.checkForDisruption(situation, spec.member() + " is replaced"))
             .or(() -> StabilityGate.checkLinksForRemoval(situation, id))
         : Optional.empty();
   }
 
   /// The reason to wait if another member's PVC is Terminating. This member's intact copy of the
   /// data must not be discarded until that PVC has been migrated.
-  private Optional<String> safeCopyNeeded(ClusterView view) {
+  private Optional<String> checkTerminatingVolumes(ClusterView view) {
     return TerminatingVolumes.all(view).stream()
         .findFirst()
         .filter(_ -> !TerminatingVolumes.isUsedBy(view, spec.member()))

@@ -19,12 +19,12 @@ import java.util.Optional;
 record ReplicatorRequest(String name, String operation) {
 
   /// The replicator's report; empty until the replicator has reached the members.
-  static Optional<ReplicatorReport> report(ClusterView view) {
+  static Optional<ReplicatorReport> replicatorReport(ClusterView view) {
     return Standbys.report(view).filter(ReplicatorReport::hasLocal);
   }
 
   static TaskVerdict awaitReplicator(ClusterView view) {
-    return TaskVerdict.hold(
+    return TaskVerdict.waitBecause(
         Standbys.report(view)
             .map(_ -> "the replicator has not reached the members yet; see its logs")
             .orElseGet(() -> Standbys.unavailableMessage(view)));
@@ -32,8 +32,8 @@ record ReplicatorRequest(String name, String operation) {
 
   /// The task's verdict for the state of this request; empty if the replicator does not know the
   /// request.
-  Optional<TaskVerdict> progress(ClusterView view) {
-    return report(view)
+  Optional<TaskVerdict> currentVerdict(ClusterView view) {
+    return replicatorReport(view)
         .map(ReplicatorReport::getLastRequest)
         .filter(request -> request.getName().equals(name))
         .map(request -> verdict(view, request));
@@ -45,11 +45,11 @@ record ReplicatorRequest(String name, String operation) {
       case SUCCEEDED -> new TaskVerdict.End(Phase.SUCCEEDED, message);
       case FAILED -> new TaskVerdict.End(Phase.FAILED, message);
       case RUNNING, UNRECOGNIZED ->
-          TaskVerdict.hold(message.isEmpty() ? "the %s is running".formatted(operation) : message);
+          TaskVerdict.waitBecause(message.isEmpty() ? "the %s is running".formatted(operation) : message);
     };
   }
 
-  TaskVerdict send(ClusterView view) {
+  TaskVerdict planSend(ClusterView view) {
     return view.helpers()
         .activePod(AuxiliaryPod.REPLICATOR)
         .flatMap(replicator -> replicator.pod().address())

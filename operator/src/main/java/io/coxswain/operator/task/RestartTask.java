@@ -29,7 +29,7 @@ record RestartTask(Restart spec) implements TaskAct {
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
     if (view.membership().isEmpty()) {
-      return TaskVerdict.hold("the restart is waiting for the cluster to have a confirmed leader");
+      return TaskVerdict.waitBecause("the restart is waiting for the cluster to have a confirmed leader");
     }
     List<String> names =
         Objects.requireNonNullElseGet(
@@ -47,7 +47,7 @@ record RestartTask(Restart spec) implements TaskAct {
             .toList();
     Map<String, String> uids = new TreeMap<>();
     pods.forEach(pod -> uids.put(pod.name(), pod.uid()));
-    return next(situation, pods) instanceof Decision.Wait wait
+    return planNextRestart(situation, pods) instanceof Decision.Wait wait
         ? new TaskVerdict.Next(wait)
         : new TaskVerdict.Begin(
             StoreTaskStatusBegunBuilder.builder()
@@ -66,19 +66,19 @@ record RestartTask(Restart spec) implements TaskAct {
             .filter(pod -> pod.uid().equals(uids.get(pod.name())))
             .toList();
     if (!left.isEmpty()) {
-      return new TaskVerdict.Next(next(situation, left));
+      return new TaskVerdict.Next(planNextRestart(situation, left));
     }
     return situation.members().keySet().stream()
         .filter(pod -> uids.containsKey(pod) && !view.isReady(pod))
         .findFirst()
-        .map(pod -> TaskVerdict.hold("waiting for %s to become ready".formatted(pod)))
+        .map(pod -> TaskVerdict.waitBecause("waiting for %s to become ready".formatted(pod)))
         .orElseGet(() ->
             new TaskVerdict.End(Phase.SUCCEEDED, "restarted " + String.join(", ", uids.keySet())));
   }
 
   /// Unhealthy members go first, because a restart may fix them. The others wait until all are
   /// healthy.
-  private static Decision next(Situation situation, List<PodView> pods) {
+  private static Decision planNextRestart(Situation situation, List<PodView> pods) {
     return pods.stream()
         .filter(pod -> !pod.deleting() && isUnhealthy(situation, pod))
         .findFirst()
@@ -87,8 +87,8 @@ record RestartTask(Restart spec) implements TaskAct {
                 pod.running() ? new Step.EvictPod(pod) : new Step.DeletePod(pod),
                 Reason.ROLLING_OUT,
                 "restarting the unhealthy member %s, %s".formatted(pod.name(), WHY)))
-        .or(() -> Restarts.obstacle(situation).map(Restarts::hold))
-        .orElseGet(() -> Restarts.next(situation, pods, WHY));
+        .or(() -> Restarts.reasonToWait(situation).map(Restarts::waitDecision))
+        .orElseGet(() -> Restarts.planNextStep(situation, pods, WHY));
   }
 
   /// Whether both the kubelet and the leader see a member as unhealthy, so that the quorum does not

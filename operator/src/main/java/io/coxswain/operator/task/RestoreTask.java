@@ -49,26 +49,26 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
           "this cluster is not the primary, and a restore would make it a second one; restore the"
               + " primary, or promote this cluster first");
     }
-    Optional<String> terminating = TerminatingVolumes.obstacle(view);
+    Optional<String> terminating = TerminatingVolumes.reasonNotToStopAll(view);
     if (terminating.isPresent()) {
-      return TaskVerdict.hold(terminating.get() + "; the restore waits until that PVC is gone");
+      return TaskVerdict.waitBecause(terminating.get() + "; the restore waits until that PVC is gone");
     }
     return switch (RestoreSource.of(view, spec)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
-      case RestoreSource.Unknown(String why) -> TaskVerdict.hold(why);
-      case RestoreSource.OwnData _ -> rebuild(view);
+      case RestoreSource.Unknown(String why) -> TaskVerdict.waitBecause(why);
+      case RestoreSource.OwnData _ -> beginRestoreFromOwnData(view);
       case RestoreSource.Found found ->
           Staging.pod(view, Restores.id(uid))
               .map(pod -> checkStaging(view, pod))
-              .orElseGet(() -> stage(view, found));
+              .orElseGet(() -> stageBackup(view, found));
     };
   }
 
   /// Starts a restore from the first member's own data. Nothing is staged first, because that data
   /// can be read only while the member is stopped. The requested entry must be the one at which the
   /// members fail, because a wrong index would discard acknowledged writes.
-  private TaskVerdict rebuild(ClusterView view) {
-    Optional<RestoreSpec.FailedEntry> reported = FailedEntries.reported(view);
+  private TaskVerdict beginRestoreFromOwnData(ClusterView view) {
+    Optional<RestoreSpec.FailedEntry> reported = FailedEntries.findReported(view);
     if (Staging.mayBeServing(view)) {
       return reject("the cluster is serving; replace the member that fails instead");
     }
@@ -87,12 +87,12 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
                 .formatted(view.names().pod(0)));
   }
 
-  private TaskVerdict stage(ClusterView view, RestoreSource.Found source) {
+  private TaskVerdict stageBackup(ClusterView view, RestoreSource.Found source) {
     String first = view.names().pod(0);
-    if (view.helpers().of(AuxiliaryPod.RESTORE).findAny().isPresent()) {
-      return TaskVerdict.hold("waiting for the pod of another restore to be deleted");
+    if (view.helpers().podsOfKind(AuxiliaryPod.RESTORE).findAny().isPresent()) {
+      return TaskVerdict.waitBecause("waiting for the pod of another restore to be deleted");
     }
-    Optional<String> tooEarly = RestoreTime.beforeOldestBackup(view, spec);
+    Optional<String> tooEarly = RestoreTime.checkNotBeforeOldestBackup(view, spec);
     if (tooEarly.isPresent()) {
       return reject(tooEarly.get());
     }
@@ -105,12 +105,12 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
     }
     Optional<PodView> member = Staging.firstMember(view);
     if (!hasVolume || member.isEmpty()) {
-      return TaskVerdict.hold(
+      return TaskVerdict.waitBecause(
           "waiting for the pod and the PVC of %s, where the backup is staged".formatted(first));
     }
     // Wait for an earlier restore to take effect, because staging would delete its staged data.
-    if (Restores.awaitingActivation(view).isPresent() && member.get().restarts() == 0) {
-      return TaskVerdict.hold("waiting for %s to start from the previous restore".formatted(first));
+    if (Restores.restoreAwaitingActivation(view).isPresent() && member.get().restarts() == 0) {
+      return TaskVerdict.waitBecause("waiting for %s to start from the previous restore".formatted(first));
     }
     return new TaskVerdict.Next(
         new Decision.Act(
@@ -136,7 +136,7 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
               .formatted(view.names().pod(0), pod.message())
               .strip());
     }
-    return TaskVerdict.hold(
+    return TaskVerdict.waitBecause(
         "staging the backup while the members keep running; " + Restores.progress(pod));
   }
 
@@ -184,8 +184,8 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
           Phase.FAILED, restore.message() + "; the members keep their previous data");
     }
     return restore.phase() == RestoreStatus.Phase.RUNNING
-            || Restores.awaitingActivation(view).isPresent()
-        ? TaskVerdict.hold(
+            || Restores.restoreAwaitingActivation(view).isPresent()
+        ? TaskVerdict.waitBecause(
             "waiting for %s to become the leader of the restored cluster"
                 .formatted(view.names().pod(0)))
         : new TaskVerdict.End(Phase.SUCCEEDED, restore.message());

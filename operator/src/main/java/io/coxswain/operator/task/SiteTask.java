@@ -16,10 +16,10 @@ import java.util.function.Function;
 /// A StoreTask that changes the sites' record. It needs a quorum, so it can succeed on only one side of a partition.
 sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipTask, EndTurnTask {
   /// Why the task is rejected; empty if it may start.
-  Optional<String> objection(Situation situation, SiteRecord record);
+  Optional<String> rejectionReason(Situation situation, SiteRecord record);
 
   /// The next step, or the result.
-  TaskVerdict next(Situation situation, SiteRecord record);
+  TaskVerdict planNextStep(Situation situation, SiteRecord record);
 
   @Override
   default TaskVerdict begin(Situation situation) {
@@ -30,7 +30,7 @@ sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipT
     return withRecord(
         view,
         record ->
-            objection(situation, record)
+            rejectionReason(situation, record)
                 .map(TaskVerdict::reject)
                 .orElseGet(() ->
                     new TaskVerdict.Begin(
@@ -42,22 +42,22 @@ sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipT
 
   @Override
   default TaskVerdict advance(Situation situation, Begun begun) {
-    return withRecord(situation.view(), record -> next(situation, record));
+    return withRecord(situation.view(), record -> planNextStep(situation, record));
   }
 
   private static TaskVerdict withRecord(
       ClusterView view, Function<SiteRecord, TaskVerdict> verdict) {
     Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isEmpty()) {
-      return TaskVerdict.hold(
+      return TaskVerdict.waitBecause(
           "waiting for a quorum; if it is permanently lost, see docs/sites.md#when-a-site-is-lost");
     }
     return Sites.isRegistered(view) && !view.membersByPod().isEmpty()
         ? verdict.apply(record.get())
-        : TaskVerdict.hold("waiting for this site to join the cluster");
+        : TaskVerdict.waitBecause("waiting for this site to join the cluster");
   }
 
-  static TaskVerdict write(SiteRecord changed, String message) {
+  static TaskVerdict planRecordUpdate(SiteRecord changed, String message) {
     return new TaskVerdict.Next(
         new Decision.Act(new Step.UpdateSites("task", changed), Reason.TASK_IN_PROGRESS, message));
   }

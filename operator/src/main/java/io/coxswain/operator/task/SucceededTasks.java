@@ -32,21 +32,21 @@ public final class SucceededTasks implements Rule {
 
   @Override
   public Optional<Decision> evaluate(Situation situation) {
-    return write(situation.view(), lines(situation.view())).map(Decision.class::cast);
+    return planAnnotationUpdate(situation.view(), recordedLines(situation.view())).map(Decision.class::cast);
   }
 
   /// The next step that records a task which has just succeeded; empty if it is recorded or harmless.
   static Optional<Decision.Act> record(ClusterView view, TaskView task, Begun begun) {
     String line = begun.at() + identity(task) + hash(task.repeat());
     return isDestructive(task.spec())
-        ? write(view, Stream.concat(lines(view), Stream.of(line)))
+        ? planAnnotationUpdate(view, Stream.concat(recordedLines(view), Stream.of(line)))
         : Optional.empty();
   }
 
   /// Why a task that has not started must not run; empty if it may.
   static Optional<String> checkNotRepeated(ClusterView view, TaskView task) {
     String same = identity(task) + (task.repeat().isEmpty() ? "" : hash(task.repeat()));
-    return lines(view)
+    return recordedLines(view)
         .filter(line -> line.contains(same))
         .max(Comparator.naturalOrder())
         .map(line ->
@@ -58,12 +58,12 @@ public final class SucceededTasks implements Rule {
     return spec.replaceMember() != null
         || spec.restore() != null
         || spec.recoverQuorum() != null
-        || newerOperation(spec).isPresent();
+        || siteOperationOrPromotion(spec).isPresent();
   }
 
   /// Site operations and promotions are hashed separately, so that existing records of the other
   /// operations stay valid.
-  private static Optional<Object> newerOperation(StoreTaskSpec spec) {
+  private static Optional<Object> siteOperationOrPromotion(StoreTaskSpec spec) {
     boolean aboutSites =
         spec.giveUpSite() != null || spec.takeOwnership() != null || spec.endTurn() != null;
     return aboutSites || spec.fence() != null
@@ -77,7 +77,7 @@ public final class SucceededTasks implements Rule {
         .formatted(
             task.name(),
             hash(
-                newerOperation(spec)
+                siteOperationOrPromotion(spec)
                     .orElseGet(() ->
                         Arrays.asList(
                             spec.replaceMember(), spec.restore(), spec.recoverQuorum()))));
@@ -87,11 +87,11 @@ public final class SucceededTasks implements Rule {
     return Fingerprint.of(content).substring(0, HASH_LETTERS);
   }
 
-  private static Stream<String> lines(ClusterView view) {
+  private static Stream<String> recordedLines(ClusterView view) {
     return view.volumes().values().stream().flatMap(volume -> volume.succeededTasks().stream());
   }
 
-  private static Optional<Decision.Act> write(ClusterView view, Stream<String> lines) {
+  private static Optional<Decision.Act> planAnnotationUpdate(ClusterView view, Stream<String> lines) {
     List<String> newest =
         lines.distinct().sorted(Comparator.reverseOrder()).limit(KEPT_MAX).toList();
     return view.volumes().values().stream()

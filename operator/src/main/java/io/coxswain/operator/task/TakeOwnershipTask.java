@@ -14,14 +14,14 @@ import java.util.Optional;
 /// the task must explicitly accept any differences.
 record TakeOwnershipTask(StoreTaskSpec.TakeOwnership spec) implements SiteTask {
   @Override
-  public Optional<String> objection(Situation situation, SiteRecord record) {
+  public Optional<String> rejectionReason(Situation situation, SiteRecord record) {
     ClusterView view = situation.view();
     SiteSpec site = view.site().orElseThrow();
     if (site.leaves() || site.wantedRole() == SiteSpec.Role.TIE_BREAKER) {
       return Optional.of(
           "a tie-breaker or a leaving site cannot be the owner; create the task in another site");
     }
-    if (SiteOwner.isHere(view) || Boolean.TRUE.equals(spec.acceptDifferences())) {
+    if (SiteOwner.isThisSite(view) || Boolean.TRUE.equals(spec.acceptDifferences())) {
       return Optional.empty();
     }
     if (!record.content().hasSettings()) {
@@ -37,10 +37,10 @@ record TakeOwnershipTask(StoreTaskSpec.TakeOwnership spec) implements SiteTask {
   }
 
   @Override
-  public TaskVerdict next(Situation situation, SiteRecord record) {
+  public TaskVerdict planNextStep(Situation situation, SiteRecord record) {
     String site = Sites.name(situation.view());
     return record.content().getOwner().equals(site)
         ? new TaskVerdict.End(Phase.SUCCEEDED, "site %s is the owner".formatted(site))
-        : SiteTask.write(record.withOwner(site), "making site %s the owner".formatted(site));
+        : SiteTask.planRecordUpdate(record.withOwner(site), "making site %s the owner".formatted(site));
   }
 }

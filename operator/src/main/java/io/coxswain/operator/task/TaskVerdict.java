@@ -17,7 +17,7 @@ sealed interface TaskVerdict {
   /// The task has reached a terminal phase.
   record End(Phase phase, String message) implements TaskVerdict {}
 
-  static TaskVerdict hold(String why) {
+  static TaskVerdict waitBecause(String why) {
     return new Next(new Decision.Wait(Reason.TASK_IN_PROGRESS, why, Duration.ofSeconds(2)));
   }
 

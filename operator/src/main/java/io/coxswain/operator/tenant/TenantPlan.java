@@ -49,7 +49,7 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
 
   /// Whether the spec sets any limits.
   public static boolean isRequested(ClusterView view) {
-    return WantedTenants.anyIn(view.spec());
+    return WantedTenants.specHasLimits(view.spec());
   }
 
   /// Why the cluster cannot have the spec's limits yet; empty if it can, or if the spec has none.
@@ -62,8 +62,8 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
           "the limits are not in force yet: they are applied after the switchover from etcd");
     }
     boolean tooOld =
-        FeatureLevels.supported(view).filter(level -> level < Tenant.FEATURE_LEVEL).isPresent();
-    return FeatureLevels.inForce(view)
+        FeatureLevels.supportedLevel(view).filter(level -> level < Tenant.FEATURE_LEVEL).isPresent();
+    return FeatureLevels.activeLevel(view)
         .filter(level -> level < Tenant.FEATURE_LEVEL)
         .map(_ ->
             "the limits are not in force yet because they need feature level %d: %s"

@@ -21,7 +21,7 @@ final class WantedTenants {
 
   private WantedTenants() {}
 
-  static boolean anyIn(StoreClusterSpec spec) {
+  static boolean specHasLimits(StoreClusterSpec spec) {
     return !spec.wantedPrefixLimits().isEmpty()
         || spec.wantedUsers().stream().anyMatch(user -> user.limits() != null);
   }

@@ -25,13 +25,13 @@ public final class InheritedUsers {
     if (view.spec().standby() == null && view.status().standby() == null) {
       return List.of();
     }
-    List<String> declared = declared(view);
+    List<String> declared = declaredUsers(view);
     return UserComparison.managedUsers(store).filter(user -> !declared.contains(user)).toList();
   }
 
   /// The value of `status.standby.declaredUsers` in a primary. A user that is removed from the spec
   /// stays listed until it is deleted from the store.
-  public static List<String> declared(ClusterView view) {
+  public static List<String> declaredUsers(ClusterView view) {
     Optional<List<String>> stored =
         view.confirmedLeader()
             .flatMap(LeaderView::auth)

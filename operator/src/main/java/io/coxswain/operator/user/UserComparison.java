@@ -55,7 +55,7 @@ final class UserComparison {
     }
     Instant since =
         Logins.secret(view, user)
-            .flatMap(SecretView::keyed)
+            .flatMap(SecretView::keyedCertificate)
             .map(keyed -> keyed.certificate().getNotBefore().toInstant())
             .orElse(view.now());
     return Optional.of(new Login(user.name(), Optional.empty(), since));

@@ -29,7 +29,7 @@ public enum AuxiliaryPod {
   }
 
   /// The key of this auxiliary pod's Deployment.
-  public ObjectView.Key deployment(ClusterNames names) {
+  public ObjectView.Key deploymentKey(ClusterNames names) {
     return new ObjectView.Key("Deployment", objectName(names));
   }
 
@@ -40,6 +40,6 @@ public enum AuxiliaryPod {
   /// Whether an object belongs to an auxiliary pod. Members do not depend on such objects.
   public static boolean owns(ClusterNames names, ObjectView.Key object) {
     return Stream.of(values())
-        .anyMatch(helper -> object.name().startsWith(helper.objectName(names)));
+        .anyMatch(kind -> object.name().startsWith(kind.objectName(names)));
   }
 }

@@ -52,13 +52,13 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
     }
   }
 
-  public Stream<AuxiliaryPodView> of(AuxiliaryPod kind) {
+  public Stream<AuxiliaryPodView> podsOfKind(AuxiliaryPod kind) {
     return pods.stream().filter(pod -> pod.kind() == kind);
   }
 
   /// The current pod of this kind: one that is neither terminating nor finished.
   public Optional<AuxiliaryPodView> activePod(AuxiliaryPod kind) {
-    return of(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
+    return podsOfKind(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
   }
 
   /// Explains why the current pod of this kind does not respond.
@@ -69,12 +69,12 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
             .orElse(
                 "its pod is not responding yet; if this persists, run kubectl -n %s describe deployment,pod -l %s=%s"
                     .formatted(names.namespace(), AuxiliaryPod.OF_LABEL, names.name()))
-        + recentEviction(kind);
+        + describeRecentEviction(kind);
   }
 
   /// A clause to append to a message, with the latest eviction of such a pod; empty if there was none recently.
-  public String recentEviction(AuxiliaryPod kind) {
-    return of(kind)
+  public String describeRecentEviction(AuxiliaryPod kind) {
+    return podsOfKind(kind)
         .filter(AuxiliaryPodView::wasEvicted)
         .filter(found -> found.unchangedFor().compareTo(EVICTION_REPORTED_FOR) < 0)
         .min(Comparator.comparing(AuxiliaryPodView::unchangedFor))

@@ -127,7 +127,7 @@ public record ClusterNames(String namespace, String name) {
 
   /// The auxiliary pods' NetworkPolicy. A StoreCluster's name cannot contain a dot, so this name
   /// cannot collide with another cluster's policy.
-  public String helperNetworkPolicy() {
+  public String auxiliaryNetworkPolicy() {
     return name + ".helpers";
   }
 
@@ -288,7 +288,7 @@ public record ClusterNames(String namespace, String name) {
   }
 
   /// The kubectl command with which a user accepts a new cluster ID.
-  public String acceptCommand(String clusterId) {
+  public String acceptClusterIdCommand(String clusterId) {
     return "kubectl -n %s annotate stc %s --overwrite %s=%s"
         .formatted(namespace, name, ACCEPT_CLUSTER_ID_ANNOTATION, clusterId);
   }

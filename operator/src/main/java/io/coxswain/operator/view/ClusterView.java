@@ -155,7 +155,7 @@ public record ClusterView(
   /// The members that do not run in this StoreCluster's pods: they are in another site, or were
   /// added or moved manually. They count towards the quorum, and the operator does not manage them.
   /// Empty if the member list is unknown.
-  public List<MemberReport.Listed> membersElsewhere() {
+  public List<MemberReport.Listed> nonLocalMembers() {
     return membership().stream()
         .flatMap(list -> list.members().stream())
         .filter(member -> podOf(member).isEmpty())
@@ -164,7 +164,7 @@ public record ClusterView(
 
   /// The reports of the listed members in other sites that respond.
   public Stream<MemberReport> remoteReports() {
-    return membersElsewhere().stream().flatMap(member -> sites.report(member.memberId()).stream());
+    return nonLocalMembers().stream().flatMap(member -> sites.report(member.memberId()).stream());
   }
 
   /// The reports of all listed members that respond, here and in other sites.

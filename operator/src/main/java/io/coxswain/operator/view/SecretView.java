@@ -73,7 +73,7 @@ public final class SecretView {
   }
 
   /// The certificate and its key; empty if either is missing or invalid.
-  public Optional<KeyedCertificate> keyed() {
+  public Optional<KeyedCertificate> keyedCertificate() {
     return parsed().keyed();
   }
 
@@ -82,7 +82,7 @@ public final class SecretView {
   public boolean keyMatches() {
     Boolean cached = keyMatches;
     if (cached == null) {
-      cached = keyed().filter(KeyedCertificate::keyMatches).isPresent();
+      cached = keyedCertificate().filter(KeyedCertificate::keyMatches).isPresent();
       keyMatches = cached;
     }
     return cached;
@@ -107,7 +107,7 @@ public final class SecretView {
   }
 
   /// The trusted CAs; empty if `ca.crt` is missing or invalid.
-  public List<X509Certificate> trusted() {
+  public List<X509Certificate> trustedCas() {
     return parsed().trusted();
   }
 

@@ -15,14 +15,14 @@ import java.util.Optional;
 /// @param answers status responses by peer URL, from members in other sites, a local learner and the URLs that
 ///     local members are about to get
 /// @param remoteLeader the leader's peer port, if it is in another site
-/// @param invited whether the other sites responded only to the certificate of `spec.site.join`
+/// @param usedJoinSecret whether the other sites responded only to the certificate of `spec.site.join`
 /// @param minAvailable the value in this site's PDB; empty until Kubernetes has processed the PDB's
 ///     latest change
 public record SitesView(
     Optional<SiteRecord> record,
     Map<String, Answer<MemberReport>> answers,
     Optional<Endpoint> remoteLeader,
-    boolean invited,
+    boolean usedJoinSecret,
     Optional<Integer> minAvailable) {
   /// For a cluster without `spec.site`.
   public static final SitesView NONE =

@@ -22,7 +22,7 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
 
   /// The endpoint of a peer URL. Like a member, the operator requires the peer's certificate to
   /// name the URL's host. Empty if the URL or the Secret is unusable.
-  public static Optional<Endpoint> peer(String url, SecretView secret) {
+  public static Optional<Endpoint> peerEndpoint(String url, SecretView secret) {
     return SiteUrls.parse(url)
         .map(plain -> new Endpoint(plain.host(), plain.port(), identity(secret, plain.host())))
         .filter(endpoint -> endpoint.identity().isPresent());
@@ -30,8 +30,8 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
 
   private static Optional<ClientIdentity> identity(SecretView secret, String serverName) {
     return secret
-        .keyed()
-        .filter(_ -> !secret.trusted().isEmpty())
+        .keyedCertificate()
+        .filter(_ -> !secret.trustedCas().isEmpty())
         .map(_ ->
             new ClientIdentity(
                 serverName,

@@ -38,7 +38,7 @@ class BackupsTest {
 
   BackupsTest() {
     helpers.backup = BackupSpecBuilder.builder().storage(RestoresIT.STORAGE).build();
-    helpers.agentRevision = Backups.revision(ModelViews.of(world.cluster));
+    helpers.agentRevision = Backups.configFingerprint(ModelViews.of(world.cluster));
   }
 
   private BackupRecords report(String text) throws IOException {

@@ -136,7 +136,7 @@ class RestoresIT {
     ModelCluster cluster = world.cluster;
     cluster.helpers.restore = to(5);
     cluster.helpers.failsWith = "--users=keep-if-off";
-    assertThat(live(world).why()).isEqualTo(Reason.RESTORE_FAILING);
+    assertThat(live(world).conditionReason()).isEqualTo(Reason.RESTORE_FAILING);
 
     cluster.tls = TlsSpec.STANDARD;
     cluster.auth = new AuthSpec(null, null);
@@ -155,7 +155,7 @@ class RestoresIT {
     ModelWorld world = new ModelWorld(ModelCluster.atRest(3));
     world.cluster.deleteAndApplyAgain();
     world.cluster.helpers.restore = to(5);
-    assertThat(live(world).why()).isEqualTo(Reason.FOREIGN_VOLUME);
+    assertThat(live(world).conditionReason()).isEqualTo(Reason.FOREIGN_VOLUME);
     world.cluster.adoptExisting = true;
     assertThat(world.settle()).isTrue();
     assertThat(world.cluster.status.restore()).isNull();
@@ -173,7 +173,7 @@ class RestoresIT {
                   world.cluster.volumes.values().stream().map(VolumeView::uid).toList();
               world.cluster.setHearsOfRecoveries = false;
               askForRestore(world.cluster);
-              assertThat(live(world, wire, 40).why()).isEqualTo(Reason.VOLUME_KEPT);
+              assertThat(live(world, wire, 40).conditionReason()).isEqualTo(Reason.VOLUME_KEPT);
               assertThat(world.cluster.tasks.all.getFirst().status().phase())
                   .isEqualTo(Phase.SUCCEEDED);
               assertThat(world.cluster.volumes.values())
@@ -311,7 +311,7 @@ class RestoresIT {
     assertThat(live(world, wire, passes).text()).contains("etcd: refused");
     ImportReport.Builder report = ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING);
     helpers.importer = report.build();
-    assertThat(live(world, wire, 40).why()).isEqualTo(Reason.IMPORTING);
+    assertThat(live(world, wire, 40).conditionReason()).isEqualTo(Reason.IMPORTING);
     assertThat(helpers.taken.getFirst()).contains("--importing=true", "--bump-revision=0");
     assertThat(helpers.switches).isEmpty();
 

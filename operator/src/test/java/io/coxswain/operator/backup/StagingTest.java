@@ -61,7 +61,7 @@ class StagingTest {
         Timestamp.newBuilder()
             .setSeconds(Instant.parse("2025-06-01T00:00:00Z").getEpochSecond())
             .build();
-    helpers.agentRevision = Backups.revision(ModelViews.of(cluster));
+    helpers.agentRevision = Backups.configFingerprint(ModelViews.of(cluster));
     helpers.agent =
         AgentReport.newBuilder()
             .setListed(true)
@@ -183,7 +183,7 @@ class StagingTest {
   @Test
   void membersThatSomebodyStartsDuringTheSwapDoNotUndoTheRestore() {
     ask(TO_REVISION);
-    while (Restores.awaitingActivation(ModelViews.of(cluster)).isEmpty()) {
+    while (Restores.restoreAwaitingActivation(ModelViews.of(cluster)).isEmpty()) {
       live(1);
     }
     cluster.setReplicas = Optional.of(3);
@@ -243,7 +243,7 @@ class StagingTest {
     live(1);
     world.cluster.helpers.evictRestorePod();
     Decision told = live(5);
-    assertThat(told.why()).isEqualTo(Reason.RESTORE_FAILING);
+    assertThat(told.conditionReason()).isEqualTo(Reason.RESTORE_FAILING);
     assertThat(told.text()).contains("was evicted");
     assertThat(world.settle()).isTrue();
   }
@@ -256,7 +256,7 @@ class StagingTest {
         ImportSpecBuilder.builder().endpoints(List.of("http://etcd:2379")).build();
     world.cluster.helpers.importer =
         ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING).build();
-    assertThat(live(25).why()).isEqualTo(Reason.IMPORTING);
+    assertThat(live(25).conditionReason()).isEqualTo(Reason.IMPORTING);
     assertThat(world.cluster.helpers.taken).hasSize(1);
   }
 }

@@ -39,7 +39,7 @@ class CertificatesTest {
   }
 
   private KeyedCertificate shown(String name) {
-    return secret(name).keyed().orElseThrow();
+    return secret(name).keyedCertificate().orElseThrow();
   }
 
   @Test
@@ -116,7 +116,7 @@ class CertificatesTest {
         .isNotEqualTo(Handshakes.shown(before, "config-server-tls"));
     cluster.advance(DAY.multipliedBy(8).toMillis());
     renew();
-    assertThat(secret("config-client-tls").trusted()).as("the old one is forgotten").hasSize(1);
+    assertThat(secret("config-client-tls").trustedCas()).as("the old one is forgotten").hasSize(1);
   }
 
   @Test

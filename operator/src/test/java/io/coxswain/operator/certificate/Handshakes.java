@@ -15,7 +15,7 @@ final class Handshakes {
   private Handshakes() {}
 
   static KeyedCertificate shown(SortedMap<String, SecretView> secrets, String name) {
-    return Objects.requireNonNull(secrets.get(name)).keyed().orElseThrow();
+    return Objects.requireNonNull(secrets.get(name)).keyedCertificate().orElseThrow();
   }
 
   /// Whether those with some Secrets take the certificates in others.
@@ -36,7 +36,7 @@ final class Handshakes {
       Instant now) {
     X509Certificate shown = shown(callers, caller).certificate();
     assertThat(shown.getNotAfter().toInstant()).isAfter(now);
-    assertThat(Objects.requireNonNull(judges.get(judge)).trusted())
+    assertThat(Objects.requireNonNull(judges.get(judge)).trustedCas())
         .as("%s is asked to accept %s", judge, caller)
         .anyMatch(authority -> hasSigned(authority, shown));
   }

@@ -54,9 +54,9 @@ class ProvidedCertificatesIT {
     assertThat(ModelViews.of(cluster).statefulSet()).isEmpty();
     provide("mine", leaf(company));
     assertThat(condition("Ready").status()).isEqualTo("True");
-    assertThat(secret("config-client-tls").trusted()).containsExactly(company.certificate());
+    assertThat(secret("config-client-tls").trustedCas()).containsExactly(company.certificate());
     Handshakes.assertAccepted(cluster.secrets, cluster.secrets, now());
-    assertThat(secret("config-server-tls").trusted())
+    assertThat(secret("config-server-tls").trustedCas())
         .as("authorities of clients")
         .doesNotContain(company.certificate());
   }
@@ -96,7 +96,7 @@ class ProvidedCertificatesIT {
     SecretView renewed = leaf(company);
     provide("mine", renewed);
     assertThat(condition("CertificatesReady").reason()).isEqualTo("CertificatesValid");
-    assertThat(secret("config-server-tls").keyed()).isEqualTo(renewed.keyed());
+    assertThat(secret("config-server-tls").keyedCertificate()).isEqualTo(renewed.keyedCertificate());
   }
 
   @Test
@@ -107,7 +107,7 @@ class ProvidedCertificatesIT {
     SecretView next = leaf(authority());
     provide("mine", next);
     passes(2);
-    assertThat(secret("config-server-tls").keyed()).isEqualTo(next.keyed());
+    assertThat(secret("config-server-tls").keyedCertificate()).isEqualTo(next.keyedCertificate());
   }
 
   @Test
@@ -120,7 +120,7 @@ class ProvidedCertificatesIT {
             Map.of("config-server-issued", leaf(authority())),
             Map.of("config-server-issued", "another issuer"));
     assertThat(condition("CertificatesReady").message()).contains("is not ready (another issuer)");
-    assertThat(secret("config-client-tls").trusted()).hasSize(1);
+    assertThat(secret("config-client-tls").trustedCas()).hasSize(1);
     provide("config-server-issued", leaf(company));
     assertThat(condition("CertificatesReady").reason()).isEqualTo("AuthorityChanging");
     use(null, null);
@@ -136,11 +136,11 @@ class ProvidedCertificatesIT {
     cluster.sources = CertificateSources.NONE;
     cluster.secrets.remove("config-client-ca");
     passes(2);
-    assertThat(secret("config-server-tls").trusted()).contains(company.certificate());
-    assertThat(secret("config-peer-tls").trusted()).doesNotContain(company.certificate());
+    assertThat(secret("config-server-tls").trustedCas()).contains(company.certificate());
+    assertThat(secret("config-peer-tls").trustedCas()).doesNotContain(company.certificate());
     use(null, null);
     passes(1);
-    assertThat(secret("config-server-tls").trusted()).doesNotContain(company.certificate());
+    assertThat(secret("config-server-tls").trustedCas()).doesNotContain(company.certificate());
   }
 
   static LongStream seeds() {
@@ -174,11 +174,11 @@ class ProvidedCertificatesIT {
       cluster.advance(DAY.toMillis());
     }
     for (Plane plane : Plane.values()) {
-      assertThat(secret(plane == Plane.PEER ? "config-peer-tls" : "config-client-tls").trusted())
+      assertThat(secret(plane == Plane.PEER ? "config-peer-tls" : "config-client-tls").trustedCas())
           .isEqualTo(
               plane.source(cluster.spec()).isPresent()
                   ? List.of(signer.certificate())
-                  : secret("config-ca").trusted());
+                  : secret("config-ca").trustedCas());
     }
   }
 

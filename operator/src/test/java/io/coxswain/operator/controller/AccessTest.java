@@ -345,7 +345,7 @@ class AccessTest {
             DesiredObjects.of(view, ModelWorld.SETTINGS).apply(),
             List.of(surplus("Deployment"), surplus("Service"), surplus("PersistentVolumeClaim")),
             List.of()));
-    writer.createObject(StatefulSets.firstClaim(view));
+    writer.createObject(StatefulSets.firstMemberPvc(view));
     writer.createObject(
         AuxiliaryObjects.restorePod(
             view,

@@ -30,7 +30,7 @@ class ConditionCountsTest {
             cluster("{\"replicas\":3}", "null"),
             cluster("null", "{\"conditions\":[null,7]}"));
     try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
-      ConditionCounts.bind(metrics, clusters::stream);
+      ConditionCounts.registerGauges(metrics, clusters::stream);
       Map<String, String> counted =
           AVAILABLE
               .matcher(metrics.text())
@@ -53,7 +53,7 @@ class ConditionCountsTest {
             cluster(spec.replace("SITE", "west"), status),
             cluster("{\"backup\":{}}", "{}"));
     try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
-      ConditionCounts.bind(metrics, clusters::stream);
+      ConditionCounts.registerGauges(metrics, clusters::stream);
       assertThat(metrics.text())
           .contains(
               "{condition=\"BackupReady\",status=\"False\"} 1",
@@ -68,7 +68,7 @@ class ConditionCountsTest {
         List.of(cluster("{\"standby\":{}}", "{}"), cluster("{\"backup\":{\"paused\":true}}", "{}"));
 
     try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
-      ConditionCounts.bind(metrics, clusters::stream);
+      ConditionCounts.registerGauges(metrics, clusters::stream);
 
       assertThat(metrics.text())
           .contains(

@@ -32,13 +32,13 @@ class OlderDefinitionTest {
              "members": [{"name": "config-0", "zone": "a"}, {"name": "config-1", "zone": "b"}]}
             """);
     OlderDefinition definition = new OlderDefinition();
-    assertThat(definition.pruned(status)).isEqualTo(status);
+    assertThat(definition.withoutUnknownFields(status)).isEqualTo(status);
     String refusal =
         REFUSAL
             + "errors:\n  .status.lastReplacement: field not declared in schema\n"
             + "  .status.members[name=\"config-0\"].zone: field not declared in schema";
     assertThat(definition.recordUnknownFields(refusal)).isTrue();
-    assertThat(definition.pruned(status))
+    assertThat(definition.withoutUnknownFields(status))
         .isEqualTo(
             json(
                 """

@@ -31,7 +31,7 @@ class RequestFeedTest {
       new RequestFeed<>(
           client,
           new RequestFeed.Source<>(
-              UntypedStoreTask.class, Optional.of("demo"), StoreTaskWatch::openTask, this::list),
+              UntypedStoreTask.class, Optional.of("demo"), StoreTaskWatch::viewIfUnfinished, this::list),
           task -> opened.add(task.name()),
           () -> upMillis);
 
@@ -60,7 +60,7 @@ class RequestFeedTest {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() < deadline) {
       int before = liveLists;
-      Optional<List<TaskView>> open = feed.open();
+      Optional<List<TaskView>> open = feed.openRequests();
       if (liveLists == before) {
         return open.orElseThrow();
       }
@@ -88,17 +88,17 @@ class RequestFeedTest {
   @Test
   void anInformerThatHasNotSyncedIsNotTakenForEmpty() {
     server.leaveUnanswered(LIST);
-    assertThat(feed.open()).contains(List.of());
+    assertThat(feed.openRequests()).contains(List.of());
     live = Optional.empty();
-    assertThat(feed.open()).isNotPresent();
+    assertThat(feed.openRequests()).isNotPresent();
   }
 
   /// The Role of an earlier release.
   @Test
   void withoutThePermissionToWatchItListsUntilThatIsGranted() {
     server.refuse(WATCH, "forbidden");
-    assertThat(feed.open()).isPresent();
-    assertThat(feed.open()).isPresent();
+    assertThat(feed.openRequests()).isPresent();
+    assertThat(feed.openRequests()).isPresent();
     assertThat(liveLists).isEqualTo(2);
     assertThat(server.rights()).doesNotContain(WATCH);
     server.allow(WATCH);
@@ -109,7 +109,7 @@ class RequestFeedTest {
   @Test
   void noInformerStartsUntilTheCrdIsInstalled() {
     live = Optional.empty();
-    assertThat(feed.open()).isNotPresent();
+    assertThat(feed.openRequests()).isNotPresent();
     assertThat(server.rights()).isEmpty();
     live = Optional.of(List.of());
     assertThat(cached()).isEmpty();
@@ -121,7 +121,7 @@ class RequestFeedTest {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (server.sent(LIST).size() < 2 && System.nanoTime() < deadline) {
       upMillis += RequestFeed.RETRY.toMillis();
-      assertThat(feed.open()).isPresent();
+      assertThat(feed.openRequests()).isPresent();
     }
     assertThat(server.sent(LIST)).hasSizeGreaterThanOrEqualTo(2);
   }

@@ -51,7 +51,7 @@ class ReasonTest {
   void everyConditionIsIntroduced() {
     assertThat(
             Arrays.stream(Reason.values())
-                .map(Reason::where)
+                .map(Reason::scopeLabel)
                 .flatMap(where -> Arrays.stream(where.split(", "))))
         .filteredOn(where -> !where.equals("Event"))
         .allSatisfy(condition -> assertThat(HEAD).contains("| `%s` |".formatted(condition)));
@@ -62,7 +62,7 @@ class ReasonTest {
         .map(reason ->
             "| `%s` | %s | %s | %s |"
                 .formatted(
-                    reason.pascalCase(), reason.where(), reason.meaning(), reason.nextAction()))
+                    reason.pascalCase(), reason.scopeLabel(), reason.meaning(), reason.nextAction()))
         .collect(Collectors.joining("\n"));
   }
 

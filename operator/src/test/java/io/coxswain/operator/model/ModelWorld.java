@@ -282,7 +282,7 @@ public final class ModelWorld {
 
   /// Somebody who reads that old data are in the way types what the message says.
   void deleteAsAsked(Decision decision) {
-    if (decision.why() == Reason.VOLUME_KEPT) {
+    if (decision.conditionReason() == Reason.VOLUME_KEPT) {
       List<String> kept = named(decision, "delete pvc (\\S+)");
       acts.demandStrangersWork(kept);
       cluster.volumes.keySet().removeAll(kept);

@@ -185,7 +185,7 @@ class JoinSitesIT {
   void oneSiteRotatesItsCaWithoutLosingALink() {
     ModelSite west = world.start(1, 1, 1).site("west");
     world.sites.forEach(site -> site.kubernetes.mountSeconds = 60);
-    X509Certificate old = west.kubernetes.peerSecret().trusted().getFirst();
+    X509Certificate old = west.kubernetes.peerSecret().trustedCas().getFirst();
     west.edit("{tls: {authorityTrustDelay: '2m'}}");
     west.cluster.delete(new ObjectView.Key("Secret", west.names.memberCaSecret()));
 
@@ -194,7 +194,7 @@ class JoinSitesIT {
         () -> {
           assertThat(world.store().members).allMatch(member -> member.reaches.size() == 3);
           return world.sites.stream()
-              .noneMatch(site -> site.pod(0).mounted.trusted().contains(old));
+              .noneMatch(site -> site.pod(0).mounted.trustedCas().contains(old));
         });
     world.settle();
   }

@@ -78,11 +78,11 @@ final class Network {
   }
 
   private static Identity parse(SecretView secret) {
-    X509Certificate certificate = secret.keyed().orElseThrow().certificate();
+    X509Certificate certificate = secret.keyedCertificate().orElseThrow().certificate();
     try {
       return new Identity(
           certificate.getIssuerX500Principal(),
-          secret.trusted().stream()
+          secret.trustedCas().stream()
               .map(X509Certificate::getSubjectX500Principal)
               .collect(Collectors.toSet()),
           certificate.getSubjectAlternativeNames().stream()

@@ -57,7 +57,7 @@ public class ModelObserver extends Observer {
   }
 
   @Override
-  StoreClusterView cluster(ClusterNames names, UntypedStoreCluster written) {
+  StoreClusterView parseCluster(ClusterNames names, UntypedStoreCluster written) {
     return resource();
   }
 

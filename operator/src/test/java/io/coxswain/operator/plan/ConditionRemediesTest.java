@@ -124,7 +124,7 @@ class ConditionRemediesTest {
       report.getNowBuilder().setSeconds(1000 + seconds);
       report.getRestorableUntilBuilder().setSeconds(1000);
       cluster.helpers.agent = report.build();
-      cluster.helpers.agentRevision = Backups.revision(ModelViews.of(cluster));
+      cluster.helpers.agentRevision = Backups.configFingerprint(ModelViews.of(cluster));
     };
   }
 

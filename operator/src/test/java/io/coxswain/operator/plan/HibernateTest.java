@@ -24,7 +24,7 @@ class HibernateTest {
     cluster.replicas = 0;
     world.run(10);
     Decision asleep = world.decide();
-    assertThat(asleep.why()).isEqualTo(Reason.HIBERNATING);
+    assertThat(asleep.conditionReason()).isEqualTo(Reason.HIBERNATING);
     assertThat(asleep.text()).contains("to resume, run kubectl scale stc config --replicas=3");
     assertThat(cluster.pods).isEmpty();
     assertThat(cluster.volumes).hasSize(3);

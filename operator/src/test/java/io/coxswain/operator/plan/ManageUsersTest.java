@@ -84,7 +84,7 @@ class ManageUsersTest {
   }
 
   private String subject(String secret) {
-    return secret(secret).keyed().orElseThrow().certificate().getSubjectX500Principal().getName();
+    return secret(secret).keyedCertificate().orElseThrow().certificate().getSubjectX500Principal().getName();
   }
 
   @Test
@@ -110,7 +110,7 @@ class ManageUsersTest {
     end();
     change(new AuthChange.AddUser("app", Optional.of("secret")));
     cluster.auth = new AuthSpec(null, List.of(ModelUsers.APP, ModelUsers.HUMAN));
-    assertThat(end().why()).isEqualTo(Reason.USER_EXISTS);
+    assertThat(end().conditionReason()).isEqualTo(Reason.USER_EXISTS);
     assertThat(cluster.users.password("app")).contains("secret");
     assertThat(mayLogIn(secret("config-user-ann"))).as("the others are there").isTrue();
     assertThat(everybodyNeedsAUser()).isFalse();
@@ -172,7 +172,7 @@ class ManageUsersTest {
     cluster.auth = new AuthSpec(null, List.of(ModelUsers.APP, ModelUsers.HUMAN));
     world.reconcile(PASSES_MAX);
     assertThat(secret("config-user-ann")).isEqualTo(strange);
-    assertThat(secret("config-user-app").keyed()).isPresent();
+    assertThat(secret("config-user-app").keyedCertificate()).isPresent();
     assertThat(world.decide().text()).contains("config-user-ann");
     assertThat(everybodyNeedsAUser()).isFalse();
   }

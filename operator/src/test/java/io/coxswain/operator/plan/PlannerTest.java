@@ -59,7 +59,7 @@ class PlannerTest {
     world.reconcile(1);
     cluster.require("config-2").started = false;
     world.pass();
-    assertThat(world.decide().why()).isEqualTo(Reason.BOOTSTRAPPING);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.BOOTSTRAPPING);
   }
 
   @Test
@@ -280,7 +280,7 @@ class PlannerTest {
     cluster.require("config-1").up = false;
     world.run(10);
     assertThat(cluster.require("config-3").learner).isTrue();
-    assertThat(world.decide().why()).isEqualTo(Reason.WAITING_FOR_HEALTH);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.WAITING_FOR_HEALTH);
   }
 
   @Test
@@ -298,7 +298,7 @@ class PlannerTest {
     cluster.require("config-0").up = false;
     cluster.leader = Optional.of(cluster.require("config-1").id);
     cluster.replicas = 1;
-    assertThat(new ModelWorld(cluster).decide().why()).isEqualTo(Reason.WAITING_FOR_HEALTH);
+    assertThat(new ModelWorld(cluster).decide().conditionReason()).isEqualTo(Reason.WAITING_FOR_HEALTH);
   }
 
   @Test

@@ -105,7 +105,7 @@ class RefusedStepsStarveNobodyIT {
     ModelWorld world = new ModelWorld(cluster);
     world.run(PASSES);
     assertThat(cluster.healthyVoters()).isEqualTo(3);
-    assertThat(world.pass().why()).isEqualTo(Reason.OBJECTS_REFUSED);
+    assertThat(world.pass().conditionReason()).isEqualTo(Reason.OBJECTS_REFUSED);
   }
 
   @Test
@@ -117,7 +117,7 @@ class RefusedStepsStarveNobodyIT {
     cluster.timing = fixed();
     for (int i = 0; i < PASSES; i++) {
       world.breathe();
-      assertThat(world.pass().why()).isNotEqualTo(Reason.RECONCILED);
+      assertThat(world.pass().conditionReason()).isNotEqualTo(Reason.RECONCILED);
     }
     assertThat(tries.size()).isBetween(6, 12);
     assertThat(tries.get(3) - tries.get(2)).isGreaterThan(tries.get(1) - tries.get(0));

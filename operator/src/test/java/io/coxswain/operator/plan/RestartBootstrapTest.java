@@ -57,7 +57,7 @@ class RestartBootstrapTest {
     assertThat(acts(world)).hasSize(2);
     cluster.replicas = 3;
     Decision decision = world.decide();
-    assertThat(decision.why()).isEqualTo(Reason.BOOTSTRAPPING);
+    assertThat(decision.conditionReason()).isEqualTo(Reason.BOOTSTRAPPING);
     assertThat(decision.text())
         .contains("replicas: 3 takes effect after that", "recreate it with replicas: 3");
   }

@@ -22,7 +22,7 @@ class ServiceAccountsTest {
             usual.joinDeadline(),
             usual.replacementPause(),
             usual.operatorNamespace());
-    return ServiceAccounts.store(ModelViews.of(ModelCluster.applied(3)), settings);
+    return ServiceAccounts.forMembers(ModelViews.of(ModelCluster.applied(3)), settings);
   }
 
   /// Kubernetes gives them to every pod that names none itself, so no template changes and nobody restarts.

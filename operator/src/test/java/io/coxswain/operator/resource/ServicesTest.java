@@ -47,7 +47,7 @@ class ServicesTest {
             List.of(
                 Services.client(view),
                 Services.peers(view),
-                Services.helper(view, AuxiliaryPod.BACKUP)))
+                Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP)))
         .flatMap(service -> service.getSpec().getPorts())
         .extracting(ServicePort::getAppProtocol)
         .containsOnly("tcp");

@@ -79,7 +79,7 @@ class PairConditionsTest {
     for (int remote : List.of(0, 2, 3)) {
       pair.observe(PairScenario.report(PairState.FOLLOWING).setRemoteSupportedLevel(remote));
       pair.after(Duration.ofDays(2));
-      assertThat(FeatureLevels.inForce(ModelViews.of(cluster))).contains(Math.max(2, remote));
+      assertThat(FeatureLevels.activeLevel(ModelViews.of(cluster))).contains(Math.max(2, remote));
     }
   }
 
@@ -89,7 +89,7 @@ class PairConditionsTest {
     ClusterView view = ModelViews.of(cluster);
     SecretView copy = Objects.requireNonNull(view.secrets().get(view.names().clientSecret()));
     cluster.sources = new CertificateSources(Map.of("east", copy), Map.of());
-    Instant expiry = copy.keyed().orElseThrow().certificate().getNotAfter().toInstant();
+    Instant expiry = copy.keyedCertificate().orElseThrow().certificate().getNotAfter().toInstant();
     pair.after(Duration.between(view.now(), expiry).minusDays(31));
     assertThat(pair.condition("CertificatesReady")).startsWith("True").contains("except east");
     pair.after(Duration.ofDays(2));

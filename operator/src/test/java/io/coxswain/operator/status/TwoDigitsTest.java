@@ -9,6 +9,6 @@ class TwoDigitsTest {
   @ParameterizedTest
   @CsvSource({"0,0", "7,7", "99,99", "100,100", "104,100", "105,110", "996,1000", "123456,120000"})
   void keepsTwo(long measured, long shown) {
-    assertThat(TwoDigits.of(measured)).isEqualTo(shown);
+    assertThat(TwoDigits.round(measured)).isEqualTo(shown);
   }
 }

@@ -21,9 +21,9 @@ class WireTest {
   @ParameterizedTest
   @EnumSource
   void noCodeOfTheLibraryIsShown(Status.Code code) {
-    assertReadable(Wire.failure(code.toStatus().asRuntimeException()).failureReason());
+    assertReadable(Wire.toFailedResult(code.toStatus().asRuntimeException()).failureReason());
     assertReadable(
-        Wire.failure(
+        Wire.toFailedResult(
                 code.toStatus().withDescription("no learner may be removed").asRuntimeException())
             .failureReason());
   }
@@ -44,7 +44,7 @@ class WireTest {
   })
   void theWordsOfTheLibraryAreNot(Status.Code code, String words, String ours) {
     StatusRuntimeException failure = code.toStatus().withDescription(words).asRuntimeException();
-    assertThat(Wire.failure(failure).failureReason()).contains(ours).doesNotContain(words);
+    assertThat(Wire.toFailedResult(failure).failureReason()).contains(ours).doesNotContain(words);
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ class WireTest {
   void theWordsOfTheStoreAreKept(Status.Code code) {
     String words = "etcdserver: too many requests";
     StatusRuntimeException failure = code.toStatus().withDescription(words).asRuntimeException();
-    assertThat(Wire.failure(failure).failureReason()).isEqualTo(words);
+    assertThat(Wire.toFailedResult(failure).failureReason()).isEqualTo(words);
   }
 
   @Test

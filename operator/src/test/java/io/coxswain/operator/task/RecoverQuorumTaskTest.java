@@ -73,7 +73,7 @@ class RecoverQuorumTaskTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple("c0", survivor));
     assertThat(cluster.membersConfig).containsEntry("quorum-survivors", "c0=" + survivor);
     assertThat(cluster.volumes).as("the old copies").hasSize(5);
-    assertThat(world.decide().why()).isEqualTo(Reason.VOLUME_KEPT);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.VOLUME_KEPT);
 
     assertThat(world.settle()).isTrue();
     assertThat(cluster.voters()).hasSize(5);

@@ -103,7 +103,7 @@ public final class ClientCredentials {
   }
 
   /// Creates the TLS settings of a gRPC channel.
-  public ChannelCredentials grpcTls() throws IOException {
+  public ChannelCredentials grpcChannelCredentials() throws IOException {
     // Use the JDK's provider. gRPC prefers BoringSSL, which rejects P-521 and Ed25519 server keys.
     SslContextBuilder tls =
         GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);

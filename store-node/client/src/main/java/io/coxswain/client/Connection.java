@@ -56,7 +56,7 @@ public final class Connection implements AutoCloseable {
   /// Makes one attempt, so the call need not be safe to repeat.
   public <T> T call(MemberCall<T> calls) throws IOException {
     try {
-      return calls.on(channel());
+      return calls.execute(channel());
     } catch (StatusRuntimeException failed) {
       close();
       throw new IOException(name + ": " + Failures.describe(failed), failed);
@@ -93,7 +93,7 @@ public final class Connection implements AutoCloseable {
   /// Returns empty if no member is connected or the RPC fails.
   <T> Optional<T> tryCurrentMember(MemberCall<T> read) throws IOException {
     Channel member = channel;
-    return member == null ? Optional.empty() : read.emptyIf(_ -> true).on(member);
+    return member == null ? Optional.empty() : read.emptyOnError(_ -> true).execute(member);
   }
 
   /// Sends a read to all members in parallel, and keeps the connection to the member whose response
@@ -107,7 +107,7 @@ public final class Connection implements AutoCloseable {
     try {
       BlockingQueue<Future<T>> finished = new LinkedBlockingQueue<>();
       var calls = new ExecutorCompletionService<T>(Thread::startVirtualThread, finished);
-      List<Future<T>> all = members.stream().map(one -> calls.submit(() -> read.on(one))).toList();
+      List<Future<T>> all = members.stream().map(one -> calls.submit(() -> read.execute(one))).toList();
       Future<T> best = all.getFirst();
       int bestRank = Integer.MAX_VALUE;
       for (int i = 0; i < all.size() && bestRank > 0; i++) {

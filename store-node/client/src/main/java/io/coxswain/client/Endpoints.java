@@ -71,7 +71,7 @@ public record Endpoints(
 
   private ChannelCredentials channelCredentials(URI url) throws IOException {
     return url.getScheme().equals("https")
-        ? credentials.grpcTls()
+        ? credentials.grpcChannelCredentials()
         : InsecureChannelCredentials.create();
   }
 }

@@ -16,7 +16,7 @@ public final class Failures {
 
   private Failures() {}
 
-  public static boolean is(Throwable failed, WireError error) {
+  public static boolean hasWireError(Throwable failed, WireError error) {
     return error.text().equals(Status.fromThrowable(failed).getDescription());
   }
 
@@ -28,7 +28,7 @@ public final class Failures {
   static boolean isTransient(Throwable failed) {
     return switch (Status.fromThrowable(failed).getCode()) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, UNAUTHENTICATED -> true;
-      default -> is(failed, WireError.TOO_MANY_REQUESTS);
+      default -> hasWireError(failed, WireError.TOO_MANY_REQUESTS);
     };
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /// Reads the Raft log from a member that still has the requested entries. The reader keeps using
-/// that member, because a new connection costs a TLS handshake and a login. [#isReleased] is true
+/// that member, because a new connection costs a TLS handshake and a login. [#isEntryDiscarded] is true
 /// for a returned response only if no reachable member has the entries.
 public final class LogReader implements AutoCloseable {
   /// After this many reads from the leader, the reader looks for a follower again.
@@ -36,7 +36,7 @@ public final class LogReader implements AutoCloseable {
   public synchronized ReadLogResponse read(long fromIndex) throws IOException {
     for (int attempt = 1; ; attempt++) {
       ReadLogResponse response = connection.callAnyMember(requests.apply(fromIndex));
-      if (!isReleased(fromIndex, response)) {
+      if (!isEntryDiscarded(fromIndex, response)) {
         return response;
       }
       connection.close();
@@ -54,7 +54,7 @@ public final class LogReader implements AutoCloseable {
     Optional<ReadLogResponse> usable =
         connection
             .tryCurrentMember(request)
-            .filter(response -> !isReleased(fromIndex, response))
+            .filter(response -> !isEntryDiscarded(fromIndex, response))
             .filter(response -> !response.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX);
     if (usable.isPresent()) {
       return usable.get();
@@ -62,11 +62,11 @@ public final class LogReader implements AutoCloseable {
     readsAtLeader = 0;
     return connection.selectMember(
         request,
-        response -> (isReleased(fromIndex, response) ? 2 : 0) + (response.getLeads() ? 1 : 0));
+        response -> (isEntryDiscarded(fromIndex, response) ? 2 : 0) + (response.getLeads() ? 1 : 0));
   }
 
   /// Whether the member has applied the requested entry and then discarded it.
-  public static boolean isReleased(long fromIndex, ReadLogResponse response) {
+  public static boolean isEntryDiscarded(long fromIndex, ReadLogResponse response) {
     return fromIndex > 0
         && fromIndex <= response.getAppliedIndex()
         && response.getEntriesCount() == 0;

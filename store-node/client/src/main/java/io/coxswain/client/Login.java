@@ -55,7 +55,7 @@ final class Login implements ClientInterceptor {
       try {
         headers.put(TOKEN, logIn(next));
       } catch (StatusRuntimeException refused) {
-        if (!Failures.is(refused, WireError.AUTH_NOT_ENABLED)) {
+        if (!Failures.hasWireError(refused, WireError.AUTH_NOT_ENABLED)) {
           throw refused;
         }
       }
@@ -69,7 +69,7 @@ final class Login implements ClientInterceptor {
     try {
       return auth.authenticate(request).getToken();
     } catch (StatusRuntimeException refused) {
-      if (previousPassword.isEmpty() || !Failures.is(refused, WireError.AUTH_FAILED)) {
+      if (previousPassword.isEmpty() || !Failures.hasWireError(refused, WireError.AUTH_FAILED)) {
         throw refused;
       }
       return auth.authenticate(request.toBuilder().setPassword(previousPassword.get()).build())

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /// One or more RPCs to the same member. Each RPC sets its own deadline.
 public interface MemberCall<T> {
-  T on(Channel member) throws IOException;
+  T execute(Channel member) throws IOException;
 
   /// A unary RPC. The timeout starts again with each attempt.
   static <Q, R> MemberCall<R> of(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
@@ -42,10 +42,10 @@ public interface MemberCall<T> {
   }
 
   /// Turns an expected error into an empty result, so that it causes no failover.
-  default MemberCall<Optional<T>> emptyIf(Predicate<Throwable> expected) {
+  default MemberCall<Optional<T>> emptyOnError(Predicate<Throwable> expected) {
     return member -> {
       try {
-        return Optional.of(on(member));
+        return Optional.of(execute(member));
       } catch (StatusRuntimeException failed) {
         if (expected.test(failed)) {
           return Optional.empty();

@@ -60,7 +60,7 @@ public record Assessor(
     TempoPlan plan =
         TempoPlanner.plan(
             new TempoInput(measured, timing, bounds, disturbed, elapsedMillis),
-            input.memory(before));
+            input.toTempoMemory(before));
     boolean automatic = before.getPolicy().getAutomatic();
     Optional<Target> change = plan.change().filter(_ -> automatic && cluster.isLeader());
     List<Long> excluded =
@@ -72,8 +72,8 @@ public record Assessor(
     Assessment.Builder next =
         Assessment.newBuilder()
             .setPolicy(before.getPolicy())
-            .setTarget(proposal(plan.target()))
-            .setChange(change.map(this::proposal).orElse(lastChange(before, plan.target())))
+            .setTarget(toProposal(plan.target()))
+            .setChange(change.map(this::toProposal).orElse(lastChange(before, plan.target())))
             .addAllLeftOutIds(excluded)
             .addAllUnfitIds(Fitness.ineligibleVoters(cluster, far))
             .setComplete(measured.isComplete())
@@ -104,11 +104,11 @@ public record Assessor(
             && last.getElectionMillis() == timing.electionMillis()
             && !last.getBinding().equals(target.binding().label());
     return (missed || outdated) && target.timing().equalsIgnoringJitter(timing)
-        ? proposal(target).toBuilder().setEpoch(epoch).build()
+        ? toProposal(target).toBuilder().setEpoch(epoch).build()
         : last;
   }
 
-  private TimingProposal proposal(Target target) {
+  private TimingProposal toProposal(Target target) {
     return TimingProposal.newBuilder()
         .setHeartbeatMillis(target.timing().heartbeatMillis())
         .setElectionMillis(target.timing().electionMillis())

@@ -73,7 +73,7 @@ public record ClusterTelemetry(
 
   /// The size of the recurring peaks. Returns 0 if one of the given members is settling, or if the
   /// last peak occurred during its startup, because older versions keep reporting startup peaks.
-  double recurringMillis(Peaks peaks, long... ids) {
+  double recurringPeakMillis(Peaks peaks, long... ids) {
     boolean temporary =
         Arrays.stream(ids)
             .filter(members::containsKey)

@@ -1,7 +1,7 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.diagnosis.Symptom.percent;
-import static io.coxswain.tempo.TempoFormula.millis;
+import static io.coxswain.diagnosis.Symptom.formatPercent;
+import static io.coxswain.tempo.TempoFormula.formatMillis;
 
 import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Telemetry;
@@ -27,30 +27,30 @@ record CpuShortage(Telemetry measured, Limits limits) {
       return Optional.of(
           " is throttled in %s of its scheduling periods by a CPU limit of %dm"
               .formatted(
-                  percent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
+                  formatPercent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
     }
     if (hasHighStealTime()) {
       return Optional.of(
           " loses %s of its host's CPU time to the hypervisor (steal time)"
-              .formatted(percent(host.getStealShare())));
+              .formatted(formatPercent(host.getStealShare())));
     }
     if (limits.exceeds(host.getCpuPressure(), PRESSURE_MAX)) {
-      return Optional.of(" waits for CPU %s of the time".formatted(percent(host.getCpuPressure())));
+      return Optional.of(" waits for CPU %s of the time".formatted(formatPercent(host.getCpuPressure())));
     }
     boolean crowded = limits.exceeds(host.getHostCpuPressure(), PRESSURE_MAX);
     String onHost =
-        crowded ? " on a host with a CPU pressure of " + percent(host.getHostCpuPressure()) : "";
+        crowded ? " on a host with a CPU pressure of " + formatPercent(host.getHostCpuPressure()) : "";
     if (!measured.hasCpuWaits()) {
       return crowded ? Optional.of(" runs" + onHost) : Optional.empty();
     }
     if (limits.exceeds(
         host.getRunQueueShare(), crowded ? RUN_QUEUE_SHARE_NOTABLE : RUN_QUEUE_SHARE_MAX)) {
       return Optional.of(
-          " waits for CPU %s of the time%s".formatted(percent(host.getRunQueueShare()), onHost));
+          " waits for CPU %s of the time%s".formatted(formatPercent(host.getRunQueueShare()), onHost));
     }
     double wait = measured.getCpuWaits().getRecurringMillis();
     return limits.exceeds(wait, WAIT_MILLIS_MAX)
-        ? Optional.of(" repeatedly waits %s for CPU%s".formatted(millis(wait), onHost))
+        ? Optional.of(" repeatedly waits %s for CPU%s".formatted(formatMillis(wait), onHost))
         : Optional.empty();
   }
 
@@ -68,7 +68,7 @@ record CpuShortage(Telemetry measured, Limits limits) {
 
   /// Whether the member loses CPU to throttling or steal time, which do not reliably show as
   /// run-queue delay.
-  boolean bypassesRunQueue() {
+  boolean hasThrottlingOrSteal() {
     return isThrottled() || hasHighStealTime();
   }
 

@@ -32,7 +32,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
             Comparator.comparing(Symptom::harmful).thenComparingDouble(Symptom::size).reversed())
         .forEachOrdered(symptom ->
             found.computeIfAbsent(
-                new Subject(symptom.cause(), culprit(symptom)), _ -> finding(symptom, limits)));
+                new Subject(symptom.cause(), culprit(symptom)), _ -> toFinding(symptom, limits)));
     return found;
   }
 
@@ -81,18 +81,18 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         Stream.concat(ofMembers, flapping), new LinkRules(cluster, limits).symptoms());
   }
 
-  private Finding finding(Symptom symptom, Limits limits) {
+  private Finding toFinding(Symptom symptom, Limits limits) {
     return Finding.newBuilder()
         .setCause(symptom.cause().label())
         .setCulprit(culprit(symptom))
         .setHarmful(symptom.harmful())
         .setEvidence(symptom.evidence())
-        .setAction(action(symptom, limits))
+        .setAction(describeAction(symptom, limits))
         .setRemedy(symptom.cause().remedy())
         .build();
   }
 
-  private String action(Symptom symptom, Limits limits) {
+  private String describeAction(Symptom symptom, Limits limits) {
     Optional<String> ineligible =
         firstAffectedMemberIn(symptom, plan.getUnfitIdsList())
             .map(name -> name + " is ineligible to lead");
@@ -113,11 +113,11 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
           NETWORK_JITTER,
           UNKNOWN_DELAY,
           TIMING_TOO_TIGHT ->
-          tuningAction(symptom, limits) + ineligible.map(", and "::concat).orElse("");
+          describeTuningAction(symptom, limits) + ineligible.map(", and "::concat).orElse("");
     };
   }
 
-  private String tuningAction(Symptom symptom, Limits limits) {
+  private String describeTuningAction(Symptom symptom, Limits limits) {
     if (!symptom.harmful()) {
       return "the current timeouts tolerate it";
     }
@@ -130,7 +130,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     }
     if (!plan.getPolicy().getAutomatic()) {
       return "timeout tuning is off; the recommended heartbeat interval and election timeout are "
-          + (symptom.cause() == Cause.TIMING_TOO_TIGHT ? sufficient(symptom, limits) : timing);
+          + (symptom.cause() == Cause.TIMING_TOO_TIGHT ? formatSufficientTimeouts(symptom, limits) : timing);
     }
     if (target.getBinding().equals(Binding.BOUND.label())) {
       return "the heartbeat interval and election timeout are capped at " + timing;
@@ -145,9 +145,9 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
 
   /// Formats timeouts that are long enough to clear the finding. The planner's target may be too
   /// short for that, because the planner tolerates delays that cause no election.
-  private String sufficient(Symptom symptom, Limits limits) {
+  private String formatSufficientTimeouts(Symptom symptom, Limits limits) {
     long election =
-        Math.max(plan.getTarget().getElectionMillis(), Ladder.electionAtLeast(symptom.size()));
+        Math.max(plan.getTarget().getElectionMillis(), Ladder.roundUpElectionTimeout(symptom.size()));
     return limits.heartbeatMillis() + "/" + election + " ms";
   }
 

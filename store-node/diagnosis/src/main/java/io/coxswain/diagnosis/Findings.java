@@ -27,7 +27,7 @@ public record Findings(
 
   /// An active finding stays active until its measurement falls below this fraction of the
   /// threshold.
-  private static final double LASTING_SCALE = 0.8;
+  private static final double CLEAR_THRESHOLD_SCALE = 0.8;
 
   /// All findings of an assessment, the harmful ones first.
   public static List<Finding> of(Assessment assessment) {
@@ -47,7 +47,7 @@ public record Findings(
         before.getFindingsCount() == 0
             ? beyond
             : diagnosis.findings(
-                new Limits(heartbeat, timing.electionMillis(), profile, LASTING_SCALE));
+                new Limits(heartbeat, timing.electionMillis(), profile, CLEAR_THRESHOLD_SCALE));
     // Within each cause, the worst findings come first and those about to clear come last.
     Set<Subject> subjects = new LinkedHashSet<>(beyond.keySet());
     of(before).forEach(finding -> Subject.of(finding).ifPresent(subjects::add));
@@ -56,7 +56,7 @@ public record Findings(
     for (Subject subject :
         subjects.stream().sorted(Comparator.comparing(Subject::cause)).toList()) {
       debounce
-          .track(
+          .updateFinding(
               subject,
               Optional.ofNullable(beyond.get(subject)),
               Optional.ofNullable(near.getOrDefault(subject, beyond.get(subject))))

@@ -57,7 +57,7 @@ public final class Fitness {
   }
 
   /// The voter to transfer leadership to, or empty if the leader should stay.
-  public static Optional<Long> successor(
+  public static Optional<Long> chooseSuccessor(
       ClusterTelemetry cluster, List<Long> ineligible, List<Heir> candidates, long electionMillis) {
     if (Elections.millisSinceLeaderTransfer(cluster) < TRANSFER_INTERVAL_MILLIS_MIN) {
       return Optional.empty();
@@ -76,7 +76,7 @@ public final class Fitness {
         .min(Comparator.comparingDouble(id -> worstDelayMillis(cluster.telemetryOf(id))));
   }
 
-  /// The voter that a tie-breaker transfers leadership to. Unlike [#successor], this falls back to
+  /// The voter that a tie-breaker transfers leadership to. Unlike [#chooseSuccessor], this falls back to
   /// an ineligible voter.
   public static Optional<Long> successorOfTieBreaker(
       ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {

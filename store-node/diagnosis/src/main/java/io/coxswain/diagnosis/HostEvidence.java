@@ -1,6 +1,6 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.tempo.TempoFormula.millis;
+import static io.coxswain.tempo.TempoFormula.formatMillis;
 
 import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Peaks;
@@ -66,13 +66,13 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// minute counts, because a pause that ended well before them cannot explain them.
   ///
   /// @param reporter the telemetry that contains the delays
-  HostEvidence during(Peaks delays, Telemetry reporter) {
+  HostEvidence forPeriodOf(Peaks delays, Telemetry reporter) {
     long age = delays.getRecurringAgeMillis();
     return new HostEvidence(
         measured, limits, age > 0 && age + reporter.getAgeMillis() < LAST_MINUTE_AGE_MILLIS_MAX);
   }
 
-  CpuShortage cpu() {
+  CpuShortage cpuShortage() {
     return new CpuShortage(measured, limits);
   }
 
@@ -84,11 +84,11 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// is unreliable under throttling or steal time, and during JVM warm-up, when a thread waits at
   /// many safepoints for the other threads to get a CPU.
   private boolean cpuExplainsPauses() {
-    if (!measured.hasCpuWaits() || cpu().bypassesRunQueue() || measured.getSettling()) {
-      return cpu().isPresent();
+    if (!measured.hasCpuWaits() || cpuShortage().hasThrottlingOrSteal() || measured.getSettling()) {
+      return cpuShortage().isPresent();
     }
     Peaks waits = measured.getCpuWaits();
-    HostEvidence meanwhile = during(measured.getPauses(), measured);
+    HostEvidence meanwhile = forPeriodOf(measured.getPauses(), measured);
     double explained =
         isOftenStopped()
             ? meanwhile.recurringPeakMillis(waits) / WAITED_SHARE_MIN
@@ -101,7 +101,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// Whether a current or past CPU shortage caused the recurring pauses. Infrequent pauses still
   /// count as recurring after the shortage has ended.
   boolean pausesAreCpuWaits() {
-    if (cpu().isPresent()) {
+    if (cpuShortage().isPresent()) {
       return cpuExplainsPauses();
     }
     double pause = measured.getPauses().getRecurringMillis();
@@ -126,45 +126,45 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   }
 
   /// The longest delay that one pause of the member explains.
-  double pauseMillis() {
+  double explainedByPauseMillis() {
     return EXPLAINED_MARGIN * longestPeakMillis(measured.getPauses());
   }
 
   /// The longest delay that the member's pauses and CPU waits can explain.
-  double delayMillis() {
+  double explainedDelayMillis() {
     double waits =
-        cpu().isPresent() ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
-    return Math.max(pauseMillis(), waits);
+        cpuShortage().isPresent() ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
+    return Math.max(explainedByPauseMillis(), waits);
   }
 
   /// The longest delay that the member's longest CPU waits can explain, or 0 in a view of the last
   /// minute. The longest waits remain on record after a noisy neighbor has gone, so they can
   /// explain an older delay that the recurring waits cannot.
-  double longestWaitsMillis() {
+  double explainedByLongestWaitsMillis() {
     return lastMinute ? 0 : WAITS_IN_A_ROW * longestPeakMillis(measured.getCpuWaits());
   }
 
   /// Returns `millis`, or 0 if the member's pauses and CPU waits explain a delay of that length.
   double unexplainedMillis(double millis) {
-    return millis > delayMillis() ? millis : 0;
+    return millis > explainedDelayMillis() ? millis : 0;
   }
 
   /// The p99 fsync latency of the last minute, or 0 if pauses or CPU waits explain it. It is
   /// compared with the longest CPU waits, even non-recurring ones, because those affect the slowest
   /// fsyncs.
-  double syncTailMillis() {
+  double unexplainedFsyncP99Millis() {
     HostEvidence recent = inLastMinute();
     double waits =
-        cpu().isPresent() ? WAITS_IN_A_ROW * recent.longestPeakMillis(measured.getCpuWaits()) : 0;
+        cpuShortage().isPresent() ? WAITS_IN_A_ROW * recent.longestPeakMillis(measured.getCpuWaits()) : 0;
     double tail = measured.getDisk().getRecentMillis();
     return tail > waits ? recent.unexplainedMillis(tail) : 0;
   }
 
   /// The duration of the fastest recent fsync, or 0 if the host explains it. CPU waits vary in
   /// length, so the fastest fsync is compared with the typical wait and not with the longest.
-  double syncFloorMillis() {
+  double unexplainedFsyncMinMillis() {
     double floor = measured.getDisk().getFloorMillis();
-    if (!measured.hasCpuWaits() || cpu().bypassesRunQueue()) {
+    if (!measured.hasCpuWaits() || cpuShortage().hasThrottlingOrSteal()) {
       return inLastMinute().unexplainedMillis(floor);
     }
     double share = Math.min(RUN_QUEUE_SHARE_CAP, measured.getHost().getRunQueueShare());

@@ -55,7 +55,7 @@ public final class LeaderPlacement {
   /// @param before the placement from the previous round of this term, if there was one
   Placement plan(Placement before, long elapsedMillis) {
     Placement.Builder next = Placement.newBuilder();
-    siteNames(cluster).forEach(name -> next.addSites(measure(name)));
+    siteNames(cluster).forEach(name -> next.addSites(measureSite(name)));
     betterLeader(cluster.voters())
         .ifPresent(better -> {
           next.setTarget(better.site().getName());
@@ -69,7 +69,7 @@ public final class LeaderPlacement {
   /// The voter to transfer leadership to, or empty if the leader should stay.
   ///
   /// @param caughtUp the voters that could take over immediately
-  public Optional<Long> successor(Placement placement, List<Long> caughtUp) {
+  public Optional<Long> chooseSuccessor(Placement placement, List<Long> caughtUp) {
     return betterLeader(
             caughtUp.stream().filter(id -> isInSite(placement.getTarget(), id)).toList())
         .filter(better ->
@@ -115,7 +115,7 @@ public final class LeaderPlacement {
                 .mapToObj(millis -> new Candidate(id, cluster.site(id), millis)));
   }
 
-  private SiteMeasurement measure(String name) {
+  private SiteMeasurement measureSite(String name) {
     SiteMeasurement.Builder site =
         SiteMeasurement.newBuilder()
             .setName(name)

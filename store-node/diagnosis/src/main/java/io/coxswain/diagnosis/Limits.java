@@ -1,6 +1,6 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.tempo.TempoFormula.millis;
+import static io.coxswain.tempo.TempoFormula.formatMillis;
 
 import io.coxswain.tempo.Profile;
 import java.util.List;
@@ -39,7 +39,7 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
     return ((double) heartbeatMillis + delayMillis) / NEAR_MISS_SHARE;
   }
 
-  boolean isNotable(double neededMillis) {
+  boolean isWorthReporting(double neededMillis) {
     return exceeds(neededMillis, Math.min(NOTABLE_MILLIS, (double) electionMillis));
   }
 
@@ -53,6 +53,6 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
         neededMillis == 0
             ? what
             : "%s, which requires an election timeout of %s (currently %d ms)"
-                .formatted(what, millis(neededMillis), electionMillis));
+                .formatted(what, formatMillis(neededMillis), electionMillis));
   }
 }

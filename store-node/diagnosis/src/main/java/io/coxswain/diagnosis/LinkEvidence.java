@@ -28,7 +28,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     LinkTelemetry measured = link.measured();
     double millis = measured.getRoundTripMillis();
     if (measured.getPath() == Path.DIRECT
-        || millis > hosts().mapToDouble(HostEvidence::delayMillis).sum()) {
+        || millis > hostEvidence().mapToDouble(HostEvidence::explainedDelayMillis).sum()) {
       return millis;
     }
     // Host delays could explain this round trip, so use the lower value of the two directions.
@@ -70,7 +70,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     double delay = delayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
     boolean confirmed = kernel > Math.max(KERNEL_NOISE_MILLIS, KERNEL_SHARE_MIN * delay);
-    double pause = hostsDuringDelays().mapToDouble(HostEvidence::pauseMillis).reduce(0, Math::max);
+    double pause = hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedByPauseMillis).reduce(0, Math::max);
     return confirmed && delay > pause ? delay : 0;
   }
 
@@ -79,14 +79,14 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     double delay = delayMillis();
     double hosts =
         Math.max(
-            hostsDuringDelays().mapToDouble(HostEvidence::delayMillis).sum(),
-            hostsDuringDelays().mapToDouble(HostEvidence::longestWaitsMillis).sum());
+            hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedDelayMillis).sum(),
+            hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedByLongestWaitsMillis).sum());
     return jitterMillis() == 0 && delay > hosts ? delay : 0;
   }
 
   /// The recurring delay of the echoes, or 0 if retransmissions explain it.
   private double delayMillis() {
-    double delay = cluster.recurringMillis(link.measured().getDelays(), link.from(), link.to());
+    double delay = cluster.recurringPeakMillis(link.measured().getDelays(), link.from(), link.to());
     double retransmission =
         reverseLink()
             .mapToDouble(this::retransmissionMillis)
@@ -107,12 +107,12 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   }
 
   /// The evidence of both hosts, because either one can delay an echo.
-  private Stream<HostEvidence> hosts() {
+  private Stream<HostEvidence> hostEvidence() {
     return link.ends().stream().map(id -> new HostEvidence(cluster.telemetryOf(id), limits));
   }
 
-  private Stream<HostEvidence> hostsDuringDelays() {
-    return hosts()
-        .map(host -> host.during(link.measured().getDelays(), cluster.telemetryOf(link.from())));
+  private Stream<HostEvidence> hostEvidenceDuringDelays() {
+    return hostEvidence()
+        .map(host -> host.forPeriodOf(link.measured().getDelays(), cluster.telemetryOf(link.from())));
   }
 }

@@ -1,7 +1,7 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.diagnosis.Symptom.percent;
-import static io.coxswain.tempo.TempoFormula.millis;
+import static io.coxswain.diagnosis.Symptom.formatPercent;
+import static io.coxswain.tempo.TempoFormula.formatMillis;
 
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.Peaks;
@@ -25,7 +25,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
             cluster.links().stream()
                 .flatMap(link -> Stream.of(checkCorruption(link), checkOneWayPath(link))),
             cluster.voterLinks().stream()
-                .filter(this::isSettled)
+                .filter(this::areBothEndsSettled)
                 .flatMap(link ->
                     Stream.of(
                         checkPacketLoss(link),
@@ -57,8 +57,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   /// hears from is down, which is not a link failure.
   private Optional<Symptom> checkOneWayPath(Link link) {
     if (link.measured().getConnected()
-        || !isFresh(link)
-        || !isSettled(link)
+        || !hasFreshTelemetry(link)
+        || !areBothEndsSettled(link)
         || probesReportSettling(link.to())) {
       return Optional.empty();
     }
@@ -66,7 +66,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
     boolean reached =
         cluster.links().stream()
             .anyMatch(other ->
-                other.to() == link.to() && other.measured().getConnected() && isFresh(other));
+                other.to() == link.to() && other.measured().getConnected() && hasFreshTelemetry(other));
     return !heard && !reached
         ? Optional.empty()
         : Optional.of(
@@ -85,12 +85,12 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   /// restarted member while it still dials the old address.
   private boolean probesReportSettling(long id) {
     return cluster.links().stream()
-        .filter(link -> link.to() == id && isFresh(link))
+        .filter(link -> link.to() == id && hasFreshTelemetry(link))
         .map(Link::measured)
         .anyMatch(link -> link.getPeerSettling() && (link.getHeard() || link.getConnected()));
   }
 
-  private boolean isSettled(Link link) {
+  private boolean areBothEndsSettled(Link link) {
     return !cluster.isSettling(link.from()) && !cluster.isSettling(link.to());
   }
 
@@ -98,11 +98,11 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
     return new LinkEvidence(cluster, link, limits);
   }
 
-  private boolean isFresh(Link link) {
+  private boolean hasFreshTelemetry(Link link) {
     return cluster.telemetryOf(link.from()).getAgeMillis() < FRESH_MILLIS;
   }
 
-  private boolean hasReported(long id, Link link) {
+  private boolean hasReportedRecently(long id, Link link) {
     return cluster.members().containsKey(id)
         && cluster.telemetryOf(id).getAgeMillis()
             < FRESH_MILLIS + evidence(link).networkRoundTripMillis();
@@ -114,14 +114,14 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         limits.requiredTimeoutMillis(
             evidence(link).networkRoundTripMillis(), evidence(link).retransmissionMillis());
     return link.measured().getLosing()
-            && (limits.isNotable(needed) || limits.exceeds(loss, LOSS_NOTABLE))
+            && (limits.isWorthReporting(needed) || limits.exceeds(loss, LOSS_NOTABLE))
         ? Optional.of(
             limits.delaySymptom(
                 Cause.PACKET_LOSS,
                 link.ends(),
                 needed,
                 "%s of the messages %s are retransmitted"
-                    .formatted(percent(loss), describeDirection(link))))
+                    .formatted(formatPercent(loss), describeDirection(link))))
         : Optional.empty();
   }
 
@@ -133,13 +133,13 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
     }
     double roundTrip = evidence(link).networkRoundTripMillis();
     double needed = limits.profile().roundTrips() * roundTrip;
-    return limits.isNotable(needed)
+    return limits.isWorthReporting(needed)
         ? Optional.of(
             limits.delaySymptom(
                 Cause.NETWORK_SLOW,
                 link.ends(),
                 Math.min(needed, Timing.ELECTION_MILLIS_MAX),
-                "the round trip %s is %s".formatted(describeDirection(link), millis(roundTrip))))
+                "the round trip %s is %s".formatted(describeDirection(link), formatMillis(roundTrip))))
         : Optional.empty();
   }
 
@@ -151,7 +151,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   private Optional<Symptom> checkUnexplainedDelay(Link link) {
     // Skip the link if either member's telemetry is stale. A member that gets no CPU stops
     // reporting, and its last telemetry does not show the shortage.
-    if (!hasReported(link.from(), link) || !hasReported(link.to(), link)) {
+    if (!hasReportedRecently(link.from(), link) || !hasReportedRecently(link.to(), link)) {
       return Optional.empty();
     }
     String kernel =
@@ -168,7 +168,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   private Optional<Symptom> delaySymptom(Cause cause, Link link, double delay, String attribution) {
     double roundTrip = link.measured().getRoundTripMillis();
     double needed = limits.requiredTimeoutMillis(roundTrip, delay);
-    return delay > Math.max(JITTER_MILLIS_MIN, roundTrip) && limits.isNotable(needed)
+    return delay > Math.max(JITTER_MILLIS_MIN, roundTrip) && limits.isWorthReporting(needed)
         ? Optional.of(
             limits.delaySymptom(
                 cause,
@@ -177,8 +177,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                 "round trips %s repeatedly take %s instead of %s (%s)"
                     .formatted(
                         describeDirection(link),
-                        millis(roundTrip + delay),
-                        millis(roundTrip),
+                        formatMillis(roundTrip + delay),
+                        formatMillis(roundTrip),
                         attribution)))
         : Optional.empty();
   }

@@ -1,6 +1,6 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.tempo.TempoFormula.millis;
+import static io.coxswain.tempo.TempoFormula.formatMillis;
 
 import io.coxswain.api.telemetry.DiskTelemetry;
 import io.coxswain.api.telemetry.Peaks;
@@ -71,46 +71,46 @@ final class MemberRules {
   /// Detects a slow disk, which delays votes and writes but not heartbeats.
   private Optional<Symptom> checkDisk() {
     DiskTelemetry disk = measured.getDisk();
-    double floor = host.syncFloorMillis();
+    double floor = host.unexplainedFsyncMinMillis();
     double usual =
-        Math.max(host.syncTailMillis(), floor > Fitness.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
+        Math.max(host.unexplainedFsyncP99Millis(), floor > Fitness.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
     double third = limits.electionMillis() / 3.0;
     double stall = Fitness.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
-      return slowDisk(
+      return slowDiskSymptom(
           true,
           usual,
           "takes %s per fsync, but elections need less than %s"
-              .formatted(millis(usual), millis(third)));
+              .formatted(formatMillis(usual), formatMillis(third)));
     }
-    if (host.during(disk.getStalls(), measured)
+    if (host.forPeriodOf(disk.getStalls(), measured)
             .unexplainedMillis(disk.getStalls().getRecurringMillis())
         > 0) {
-      return slowDisk(
+      return slowDiskSymptom(
           true,
           disk.getStalls().getRecurringMillis(),
           "had %d fsyncs above %d ms in an hour, with a p99 of %s%s"
               .formatted(
                   disk.getStalls().getCount(),
                   Fitness.STALL_MILLIS,
-                  millis(disk.getP99Millis()),
+                  formatMillis(disk.getP99Millis()),
                   disk.getP99Millis() < SHORT_MILLIS
                       ? ", which suggests exhausted burst credits or a noisy neighbor"
                       : ""));
     }
     if (limits.exceeds(host.unexplainedMillis(disk.getUnsyncedMillis()), stall)) {
-      return slowDisk(
+      return slowDiskSymptom(
           true,
           disk.getUnsyncedMillis(),
           "has not completed an fsync for %s; the threshold is %s"
-              .formatted(millis(disk.getUnsyncedMillis()), millis(stall)));
+              .formatted(formatMillis(disk.getUnsyncedMillis()), formatMillis(stall)));
     }
     double slow = usual > Fitness.RECURRING_DELAY_MILLIS_MIN ? usual : sustainedSyncMillis();
     return limits.exceeds(slow, SYNC_MILLIS_RECOMMENDED)
-        ? slowDisk(
+        ? slowDiskSymptom(
             false,
             slow,
-            "takes %s per fsync, but etcd recommends a p99 below 10 ms".formatted(millis(slow)))
+            "takes %s per fsync, but etcd recommends a p99 below 10 ms".formatted(formatMillis(slow)))
         : Optional.empty();
   }
 
@@ -125,20 +125,20 @@ final class MemberRules {
     if (disk.getRecentMillis() == 0) {
       return host.unexplainedMillis(disk.getSettledMedianMillis());
     }
-    return host.unexplainedMillis(Math.min(disk.getP99Millis(), host.syncTailMillis()));
+    return host.unexplainedMillis(Math.min(disk.getP99Millis(), host.unexplainedFsyncP99Millis()));
   }
 
-  private Optional<Symptom> slowDisk(boolean harmful, double size, String what) {
+  private Optional<Symptom> slowDiskSymptom(boolean harmful, double size, String what) {
     return symptom(
         Cause.SLOW_DISK,
         harmful,
         size,
-        "the disk of " + name + " " + what + PressureRemarks.io(host.measured().getHost()));
+        "the disk of " + name + " " + what + PressureRemarks.describeIoPressure(host.measured().getHost()));
   }
 
   private Optional<Symptom> checkCpu() {
     double pause = host.cpuPauseMillis();
-    return host.cpu()
+    return host.cpuShortage()
         .evidence()
         .map(shortage ->
             limits
@@ -146,15 +146,15 @@ final class MemberRules {
                     Cause.CPU_STARVED,
                     List.of(id),
                     limits.requiredTimeoutMillis(0, pause),
-                    name + shortage + (pause > 0 ? " and pauses for " + millis(pause) : ""))
-                .withSize(host.cpu().starvedShare()));
+                    name + shortage + (pause > 0 ? " and pauses for " + formatMillis(pause) : ""))
+                .withSize(host.cpuShortage().starvedShare()));
   }
 
   private Optional<Symptom> checkPauses() {
     double pause = measured.getPauses().getRecurringMillis();
     double needed = limits.requiredTimeoutMillis(0, pause);
     boolean notable =
-        limits.isNotable(needed) || limits.exceeds(pause, Fitness.RECURRING_DELAY_MILLIS_MIN);
+        limits.isWorthReporting(needed) || limits.exceeds(pause, Fitness.RECURRING_DELAY_MILLIS_MIN);
     return pause > SHORT_MILLIS && notable && !host.pausesAreCpuWaits()
         ? Optional.of(
             limits.delaySymptom(
@@ -163,7 +163,7 @@ final class MemberRules {
                 needed,
                 "%s repeatedly pauses for %s%s"
                     .formatted(
-                        name, millis(pause), PressureRemarks.memory(host.measured().getHost()))))
+                        name, formatMillis(pause), PressureRemarks.describeMemoryPressure(host.measured().getHost()))))
         : Optional.empty();
   }
 
@@ -171,15 +171,15 @@ final class MemberRules {
   /// any load, so it is reported as overloaded only if many writes are waiting.
   private Optional<Symptom> checkBacklog() {
     Peaks backlog = measured.getQueues().getBacklog();
-    double wait = cluster.recurringMillis(backlog, id);
-    if (wait <= host.during(backlog, measured).pauseMillis()
+    double wait = cluster.recurringPeakMillis(backlog, id);
+    if (wait <= host.forPeriodOf(backlog, measured).explainedByPauseMillis()
         || !limits.exceeds(wait, BACKLOG_MILLIS_MAX)) {
       return Optional.empty();
     }
     String evidence =
         "work waits for %s in the queues of %s; the threshold is %s"
-            .formatted(millis(wait), name, millis(BACKLOG_MILLIS_MAX));
-    Optional<String> shortage = host.cpu().evidence();
+            .formatted(formatMillis(wait), name, formatMillis(BACKLOG_MILLIS_MAX));
+    Optional<String> shortage = host.cpuShortage().evidence();
     if (shortage.isEmpty()
         || cluster.members().values().stream()
             .anyMatch(member -> member.getQueues().getWrites() >= Findings.MANY_WRITES)) {
@@ -192,12 +192,12 @@ final class MemberRules {
 
   private Optional<Symptom> checkQuorumDelay() {
     long[] voters = cluster.voters().stream().mapToLong(Long::longValue).toArray();
-    double delay = cluster.recurringMillis(measured.getContactDelays(), voters);
+    double delay = cluster.recurringPeakMillis(measured.getContactDelays(), voters);
     double ofCpu =
         Arrays.stream(voters)
             .mapToObj(voter -> new HostEvidence(cluster.telemetryOf(voter), limits))
-            .filter(other -> other.cpu().isPresent())
-            .mapToDouble(other -> other.during(measured.getContactDelays(), measured).delayMillis())
+            .filter(other -> other.cpuShortage().isPresent())
+            .mapToDouble(other -> other.forPeriodOf(measured.getContactDelays(), measured).explainedDelayMillis())
             .sum();
     double needed = limits.requiredTimeoutForQuorumGapMillis(delay);
     return delay > ofCpu && limits.exceeds(needed, (double) limits.electionMillis())
@@ -207,7 +207,7 @@ final class MemberRules {
                 List.of(id),
                 needed,
                 "as the leader, %s repeatedly receives responses from a quorum %s late"
-                    .formatted(name, millis(delay))))
+                    .formatted(name, formatMillis(delay))))
         : Optional.empty();
   }
 

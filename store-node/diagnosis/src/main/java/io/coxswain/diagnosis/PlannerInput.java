@@ -25,7 +25,7 @@ record PlannerInput(ClusterTelemetry cluster) {
                     cluster.name(link.to()),
                     new LinkEvidence(cluster, link, limits).networkRoundTripMillis()))
             .toList(),
-        history.stalls().stream().map(this::stall).toList(),
+        history.stalls().stream().map(this::toStall).toList(),
         cluster.voters().stream()
             .mapToDouble(id -> cluster.telemetryOf(id).getDisk().getP99Millis())
             .max()
@@ -33,7 +33,7 @@ record PlannerInput(ClusterTelemetry cluster) {
         leases);
   }
 
-  private Stall stall(WriteStall stall) {
+  private Stall toStall(WriteStall stall) {
     Stall.Kind kind =
         switch (stall.getKind()) {
           case LEADER_PAUSE -> Stall.Kind.LEADER_PAUSE;
@@ -45,7 +45,7 @@ record PlannerInput(ClusterTelemetry cluster) {
         kind, cluster.name(stall.getMemberId()), stall.getMillis(), stall.getAgeMillis());
   }
 
-  TempoMemory memory(Assessment before) {
+  TempoMemory toTempoMemory(Assessment before) {
     PlannerMemory wire = before.getMemory();
     return new TempoMemory(
         wire.getObservedMillis(),

@@ -1,6 +1,6 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.diagnosis.Symptom.percent;
+import static io.coxswain.diagnosis.Symptom.formatPercent;
 
 import io.coxswain.api.telemetry.HostTelemetry;
 
@@ -10,20 +10,20 @@ final class PressureRemarks {
 
   private PressureRemarks() {}
 
-  static String io(HostTelemetry host) {
-    return pressure("I/O", host.getIoPressure(), host.getHostIoPressure());
+  static String describeIoPressure(HostTelemetry host) {
+    return describePressure("I/O", host.getIoPressure(), host.getHostIoPressure());
   }
 
-  static String memory(HostTelemetry host) {
-    return pressure("memory", host.getMemoryPressure(), host.getHostMemoryPressure());
+  static String describeMemoryPressure(HostTelemetry host) {
+    return describePressure("memory", host.getMemoryPressure(), host.getHostMemoryPressure());
   }
 
-  private static String pressure(String resource, double ofGroup, double ofHost) {
+  private static String describePressure(String resource, double ofGroup, double ofHost) {
     if (ofGroup >= PRESSURE_NOTABLE) {
-      return " (it waits for %s %s of the time)".formatted(resource, percent(ofGroup));
+      return " (it waits for %s %s of the time)".formatted(resource, formatPercent(ofGroup));
     }
     return ofHost >= PRESSURE_NOTABLE
-        ? " (the %s pressure of its host is %s)".formatted(resource, percent(ofHost))
+        ? " (the %s pressure of its host is %s)".formatted(resource, formatPercent(ofHost))
         : "";
   }
 }

@@ -19,19 +19,19 @@ public final class Recurrence {
 
   /// @param agesMillis the ages of the events, newest first
   public static boolean isOngoing(List<Long> agesMillis) {
-    List<Long> current = agesMillis.subList(0, currentEvents(agesMillis));
-    return current.size() >= EVENTS_MIN && current.getFirst() < quietMillis(current);
+    List<Long> current = agesMillis.subList(0, countEventsInCurrentSeries(agesMillis));
+    return current.size() >= EVENTS_MIN && current.getFirst() < quietPeriodMillis(current);
   }
 
   /// The number of most recent events that belong to the current series, at most [#EVENTS_MAX].
   /// Events of a series that has ended are not counted, so that one stray event does not revive it.
   ///
   /// @param agesMillis the ages of the events, newest first
-  public static int currentEvents(List<Long> agesMillis) {
+  public static int countEventsInCurrentSeries(List<Long> agesMillis) {
     int events = Math.min(agesMillis.size(), EVENTS_MAX);
     for (int i = 1; i < events && agesMillis.size() - i >= EVENTS_MIN; i++) {
       long gap = agesMillis.get(i) - agesMillis.get(i - 1);
-      if (gap >= QUIET_MILLIS_MIN && gap >= quietMillis(agesMillis.subList(i, agesMillis.size()))) {
+      if (gap >= QUIET_MILLIS_MIN && gap >= quietPeriodMillis(agesMillis.subList(i, agesMillis.size()))) {
         return i;
       }
     }
@@ -39,7 +39,7 @@ public final class Recurrence {
   }
 
   /// The time without an event after which a series has ceased.
-  private static long quietMillis(List<Long> agesMillis) {
+  private static long quietPeriodMillis(List<Long> agesMillis) {
     int events = Math.min(agesMillis.size(), EVENTS_MAX);
     // Ignore the longest interval, which may be the gap between a finished series and a stray
     // event.

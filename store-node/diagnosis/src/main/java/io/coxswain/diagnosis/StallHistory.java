@@ -86,15 +86,15 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     long undisturbed = disturbed ? 0 : before.getUndisturbedMillis() + elapsedMillis;
     Map<Key, WriteStall> all = new LinkedHashMap<>();
     for (WriteStall stall : before.getStallsList()) {
-      all.put(new Key(stall), agedBy(stall, elapsedMillis).build());
+      all.put(new Key(stall), withAddedAge(stall, elapsedMillis).build());
     }
     cluster
         .members()
         .forEach((id, member) -> {
           for (WriteStall own : member.getStallsList()) {
-            WriteStall.Builder stall = agedBy(own, member.getAgeMillis()).setMemberId(id);
+            WriteStall.Builder stall = withAddedAge(own, member.getAgeMillis()).setMemberId(id);
             stall.setDisturbed(stall.getAgeMillis() > undisturbed);
-            all.merge(new Key(stall.build()), stall.build(), StallHistory::updated);
+            all.merge(new Key(stall.build()), stall.build(), StallHistory::mergeReport);
           }
         });
     List<WriteStall> current =
@@ -122,13 +122,13 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
         && stall.getMillis() < DISTANCE_HEARTBEATS * timing.heartbeatMillis();
   }
 
-  private static WriteStall.Builder agedBy(WriteStall stall, long millis) {
+  private static WriteStall.Builder withAddedAge(WriteStall stall, long millis) {
     return stall.toBuilder().setAgeMillis(stall.getAgeMillis() + millis);
   }
 
   /// Updates a known stall from a newer report, because the stall may have grown since it was first
   /// reported.
-  private static WriteStall updated(WriteStall known, WriteStall reported) {
+  private static WriteStall mergeReport(WriteStall known, WriteStall reported) {
     return known.toBuilder().setKind(reported.getKind()).setMillis(reported.getMillis()).build();
   }
 

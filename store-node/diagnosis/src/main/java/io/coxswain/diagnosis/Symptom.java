@@ -12,7 +12,7 @@ record Symptom(Cause cause, List<Long> members, boolean harmful, double size, St
     return new Symptom(cause, members, harmful, other, evidence);
   }
 
-  static String percent(double share) {
+  static String formatPercent(double share) {
     return share < 0.1 ? Math.round(share * 1000) / 10.0 + " %" : Math.round(share * 100) + " %";
   }
 }

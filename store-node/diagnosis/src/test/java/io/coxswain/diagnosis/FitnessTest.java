@@ -47,7 +47,7 @@ class FitnessTest {
 
   private long successor(boolean ahead) {
     patient.after(2);
-    return Fitness.successor(
+    return Fitness.chooseSuccessor(
             patient.telemetry(),
             patient.assessment.getUnfitIdsList(),
             List.of(new Fitness.Heir(2, ahead), new Fitness.Heir(3, ahead)),

@@ -33,7 +33,7 @@ class LeaderPlacementTest {
 
   private Optional<Long> successorAmong(Long... caughtUp) {
     return new LeaderPlacement(cluster.telemetry(), cluster.assessment.getUnfitIdsList())
-        .successor(cluster.assessment.getPlacement(), List.of(caughtUp));
+        .chooseSuccessor(cluster.assessment.getPlacement(), List.of(caughtUp));
   }
 
   @Test

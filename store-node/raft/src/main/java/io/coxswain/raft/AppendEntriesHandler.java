@@ -109,7 +109,7 @@ final class AppendEntriesHandler {
       core.commitTo(meta.index());
       acknowledge(offer.from(), meta.index());
     } else {
-      core.install(meta);
+      core.requestSnapshotInstall(meta);
     }
   }
 }

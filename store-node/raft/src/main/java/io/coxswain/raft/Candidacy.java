@@ -19,10 +19,10 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
 
   /// Counts one response, and changes role if it decides the round.
   final void countVote(long voter, boolean granted) {
-    decide(round.record(voter, granted));
+    handleOutcome(round.recordVote(voter, granted));
   }
 
-  private void decide(VoteTally.Outcome outcome) {
+  private void handleOutcome(VoteTally.Outcome outcome) {
     switch (outcome) {
       case WON -> onWon();
       case LOST -> {
@@ -89,7 +89,7 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
   public final void onHint(Input.Hint hint) {
     switch (hint) {
       case Input.Reachable(long peer) when core.conf().isVoter(peer) -> round.resetBackoff();
-      case Input.PeerGone _ -> decide(round.outcome());
+      case Input.PeerGone _ -> handleOutcome(round.outcome());
       case Input.Reachable _,
           Input.Unreachable _,
           Input.SnapshotSent _,

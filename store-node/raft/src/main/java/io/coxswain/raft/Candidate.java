@@ -23,19 +23,19 @@ final class Candidate extends Candidacy {
       if (voter != core.id()) {
         // Persist its own vote first, so that this member cannot vote again in this term after a
         // crash.
-        core.outbox.sendAfterPersist(request(voter));
+        core.outbox.sendAfterPersist(voteRequestFor(voter));
       }
     }
   }
 
-  private Message.Vote request(long voter) {
+  private Message.Vote voteRequestFor(long voter) {
     return new Message.Vote(
         core.id(),
         voter,
         core.term(),
         core.log.lastIndex(),
         core.log.lastTerm(),
-        core.retryNanos(),
+        core.candidateTimeoutNanos(),
         isTransfer);
   }
 

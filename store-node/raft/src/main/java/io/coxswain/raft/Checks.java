@@ -12,7 +12,7 @@ final class Checks {
   }
 
   /// Terms, indexes and similar counters are never negative.
-  static void requireCounter(String name, long value) {
+  static void requireNonNegative(String name, long value) {
     if (value < 0) {
       throw new IllegalArgumentException(name + " must be >= 0, was " + value);
     }

@@ -25,7 +25,7 @@ final class CommitDelay {
 
   void onProposal(long nowNanos) {
     if (proposalExpectedNanos != Deadline.NEVER) {
-      boolean late = Deadline.due(nowNanos, proposalExpectedNanos);
+      boolean late = Deadline.isDue(nowNanos, proposalExpectedNanos);
       score = Math.clamp(score + (late ? -1L : 1L), 0, SCORE_MAX);
       proposalExpectedNanos = Deadline.NEVER;
     }
@@ -46,7 +46,7 @@ final class CommitDelay {
     return deadlineNanos;
   }
 
-  void end() {
+  void stopWaiting() {
     deadlineNanos = Deadline.NEVER;
   }
 }

@@ -25,7 +25,7 @@ public record ConfChange(Kind kind, long memberId, Bytes context) {
 
   public ConfChange {
     requireNonNull(kind, "kind is null");
-    MemberId.require("memberId", memberId);
+    MemberId.requireValid("memberId", memberId);
     requireNonNull(context, "context is null");
   }
 }

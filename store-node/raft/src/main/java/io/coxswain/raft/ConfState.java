@@ -6,7 +6,7 @@ import java.util.TreeSet;
 
 /// The cluster's voters and learners.
 ///
-/// The state machine keeps a copy. It must apply each committed [Payload.Membership] with [#after],
+/// The state machine keeps a copy. It must apply each committed [Payload.Membership] with [#withChange],
 /// and store the result with the applied index.
 ///
 /// @param index the log index of the last change that took effect, or 0 if none has
@@ -14,9 +14,9 @@ import java.util.TreeSet;
 /// @param learners the learners' IDs, in the same order
 public record ConfState(long index, List<Long> voters, List<Long> learners) {
   public ConfState {
-    Checks.requireCounter("index", index);
-    voters = ascending(voters);
-    learners = ascending(learners);
+    Checks.requireNonNegative("index", index);
+    voters = validateAndSort(voters);
+    learners = validateAndSort(learners);
     for (Long learner : learners) {
       Checks.require(!voters.contains(learner), "a member is a voter or a learner", learner);
     }
@@ -41,7 +41,7 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
 
   /// Returns the membership after `change` commits at `index`. Every member ignores an invalid
   /// change, such as adding an existing member, or removing an unknown member or the last voter.
-  public ConfState after(ConfChange change, long index) {
+  public ConfState withChange(ConfChange change, long index) {
     // A log begins with the entries that add the initial members. A member that starts empty and
     // misses those entries does not know the membership. Applying a later change could make it the
     // only voter.
@@ -78,10 +78,10 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
     };
   }
 
-  private static List<Long> ascending(List<Long> ids) {
+  private static List<Long> validateAndSort(List<Long> ids) {
     TreeSet<Long> sorted = new TreeSet<>(Long::compareUnsigned);
     for (Long id : ids) {
-      MemberId.require("member id", id);
+      MemberId.requireValid("member id", id);
       Checks.require(sorted.add(id), "a member is listed once", id);
     }
     return List.copyOf(sorted);

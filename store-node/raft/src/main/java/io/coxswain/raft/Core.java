@@ -81,7 +81,7 @@ final class Core {
           outbox.addProposalResult(role.propose(List.of(new Payload.Membership(change))));
       case Input.ReadIndex(long requestId) -> role.read(requestId);
       case Input.Persisted(long sequence) -> {
-        log.persistQueue().completed(sequence);
+        log.persistQueue().markPersistedThrough(sequence);
         role.onPersisted();
       }
       case Input.Applied(long index) -> log.appliedTo(index);
@@ -179,7 +179,7 @@ final class Core {
   }
 
   int randomFraction() {
-    return (int) random.below(FRACTION);
+    return (int) random.nextLongBelow(FRACTION);
   }
 
   /// Returns `span * fraction / 65536` without overflow.
@@ -196,7 +196,7 @@ final class Core {
       term = newTerm;
       vote = MemberId.NONE;
     }
-    enter(new Follower(this, leader));
+    enterRole(new Follower(this, leader));
   }
 
   /// Starts a pre-vote (thesis 9.6), if this member may campaign.
@@ -207,7 +207,7 @@ final class Core {
     if (conf.voters().size() == 1) {
       campaign(false);
     } else {
-      enter(new PreCandidate(this));
+      enterRole(new PreCandidate(this));
     }
   }
 
@@ -217,7 +217,7 @@ final class Core {
   void campaign(boolean isTransfer) {
     term++;
     vote = id();
-    enter(new Candidate(this, isTransfer));
+    enterRole(new Candidate(this, isTransfer));
   }
 
   private void stepDown(long successor) {
@@ -235,7 +235,7 @@ final class Core {
   }
 
   void becomeLeader() {
-    enter(new Leader(this, retryNanos()));
+    enterRole(new Leader(this, candidateTimeoutNanos()));
   }
 
   /// Whether this member is a voter and is not installing a snapshot.
@@ -247,8 +247,8 @@ final class Core {
     vote = candidate;
   }
 
-  private void enter(Role next) {
-    role.leave();
+  private void enterRole(Role next) {
+    role.onLeave();
     role = next;
     role.start();
   }
@@ -258,7 +258,7 @@ final class Core {
   /// How long a candidate waits for votes. It starts at the election timeout and doubles on
   /// repeated failures, so that an election eventually succeeds even if the round-trip time exceeds
   /// the timeout.
-  long retryNanos() {
+  long candidateTimeoutNanos() {
     int doublings = Math.clamp(failedElections - 1L, 0, RETRY_DOUBLINGS_MAX);
     long election = timing.electionNanos();
     return Math.min(election << doublings, Math.max(election, RETRY_NANOS_MAX));
@@ -271,7 +271,7 @@ final class Core {
   /// Whether to retry a lost election quickly. If a voter is known to be down, the loss came from a
   /// split vote or a stale log, and waiting for that voter cannot help. The retries are limited,
   /// because this assumption may be wrong.
-  boolean retriesSoon() {
+  boolean shouldRetryElectionSoon() {
     return failedElections > 0
         && failedElections <= QUICK_ROUNDS_MAX
         && conf.voters().stream().anyMatch(this::isGone);
@@ -321,7 +321,7 @@ final class Core {
   }
 
   private boolean applyConfChange(ConfChange change, long index) {
-    ConfState next = conf.after(change, index);
+    ConfState next = conf.withChange(change, index);
     boolean changed = !next.equals(conf);
     conf = next;
     return changed;
@@ -331,9 +331,9 @@ final class Core {
 
   /// Asks the caller to install a snapshot. Until that is done, this member neither accepts entries
   /// nor campaigns.
-  void install(SnapshotMeta meta) {
+  void requestSnapshotInstall(SnapshotMeta meta) {
     installing = meta;
-    outbox.install(meta);
+    outbox.setSnapshotToInstall(meta);
   }
 
   private void endInstalling(SnapshotMeta meta) {

@@ -7,7 +7,7 @@ final class Deadline {
 
   private Deadline() {}
 
-  static boolean due(long nowNanos, long deadlineNanos) {
+  static boolean isDue(long nowNanos, long deadlineNanos) {
     return deadlineNanos != NEVER && nowNanos - deadlineNanos >= 0;
   }
 

@@ -15,7 +15,7 @@ final class ElectionRound {
     this.fraction = core.randomFraction();
   }
 
-  VoteTally.Outcome record(long voter, boolean granted) {
+  VoteTally.Outcome recordVote(long voter, boolean granted) {
     tally.record(voter, granted);
     return outcome();
   }
@@ -28,13 +28,13 @@ final class ElectionRound {
   /// The time at which the round expires. The jitter spans at least half the timeout, or competing
   /// candidates could split the vote indefinitely.
   long deadlineNanos() {
-    long retry = core.retryNanos();
+    long retry = core.candidateTimeoutNanos();
     long spread = Math.max(core.timing.jitterNanos(), retry / 2);
     return startNanos + retry + Core.fractionOf(spread, fraction);
   }
 
   boolean hasExpired() {
-    return Deadline.due(core.now(), deadlineNanos());
+    return Deadline.isDue(core.now(), deadlineNanos());
   }
 
   /// Resets the backoff because an election has become more likely to succeed. If the shorter
@@ -43,7 +43,7 @@ final class ElectionRound {
   void resetBackoff() {
     core.resetFailedElections();
     if (hasExpired()) {
-      startNanos = core.now() - core.retryNanos();
+      startNanos = core.now() - core.candidateTimeoutNanos();
     }
   }
 }

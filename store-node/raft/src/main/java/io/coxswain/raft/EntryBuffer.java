@@ -187,7 +187,7 @@ public final class EntryBuffer {
   }
 
   /// Bytes of the entries in memory, without the few changes that are never evicted.
-  long heldBytes() {
+  long bytesInMemory() {
     return heldBytes;
   }
 

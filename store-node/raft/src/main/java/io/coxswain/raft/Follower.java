@@ -83,7 +83,7 @@ final class Follower implements Role {
     if (mayCampaign && (core.conf().voters().size() == 1 || campaignNow)) {
       return heardNanos;
     }
-    if (isLeaderGone() || retriesSoon()) {
+    if (isLeaderGone() || shouldRetryElectionSoon()) {
       return heardNanos + failoverDelayNanos();
     }
     return heardNanos + electionTimeoutNanos() + jitterWithin(core.timing.jitterNanos());
@@ -93,8 +93,8 @@ final class Follower implements Role {
     return leader != MemberId.NONE && core.isGone(leader);
   }
 
-  private boolean retriesSoon() {
-    return leader == MemberId.NONE && candidateTimeoutNanos == 0 && core.retriesSoon();
+  private boolean shouldRetryElectionSoon() {
+    return leader == MemberId.NONE && candidateTimeoutNanos == 0 && core.shouldRetryElectionSoon();
   }
 
   /// The delay before campaigning when a member is known to be down. The most up-to-date member, at
@@ -106,7 +106,7 @@ final class Follower implements Role {
   }
 
   private long electionTimeoutNanos() {
-    long own = leader == MemberId.NONE ? core.retryNanos() : core.timing.electionNanos();
+    long own = leader == MemberId.NONE ? core.candidateTimeoutNanos() : core.timing.electionNanos();
     return Math.max(own, candidateTimeoutNanos);
   }
 
@@ -122,11 +122,11 @@ final class Follower implements Role {
 
   @Override
   public void tick() {
-    reads.repeatIfDue(leader);
+    reads.resendIfDue(leader);
     if (!hasLiveLeader()) {
       replayDeferredPreVotes();
     }
-    if (!Deadline.due(core.now(), electionDeadlineNanos())) {
+    if (!Deadline.isDue(core.now(), electionDeadlineNanos())) {
       return;
     }
     if (core.mayCampaign()) {
@@ -291,7 +291,7 @@ final class Follower implements Role {
   }
 
   @Override
-  public void leave() {
+  public void onLeave() {
     reads.dropAll();
   }
 }

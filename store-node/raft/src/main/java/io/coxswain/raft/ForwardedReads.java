@@ -27,7 +27,7 @@ final class ForwardedReads {
       return;
     }
     waiting.addLast(requestId);
-    requestNewest(leader);
+    sendNewestRequest(leader);
   }
 
   void onReply(Message.ReadReply reply) {
@@ -36,13 +36,13 @@ final class ForwardedReads {
     }
   }
 
-  void repeatIfDue(long leader) {
-    if (Deadline.due(core.now(), deadlineNanos())) {
-      requestNewest(leader);
+  void resendIfDue(long leader) {
+    if (Deadline.isDue(core.now(), deadlineNanos())) {
+      sendNewestRequest(leader);
     }
   }
 
-  private void requestNewest(long leader) {
+  private void sendNewestRequest(long leader) {
     repeatAtNanos =
         core.now() + Timing.HEARTBEATS_PER_ELECTION_MIN * core.timing.current().heartbeatNanos();
     core.outbox.sendNow(new Message.ReadRequest(core.id(), leader, core.term(), waiting.getLast()));

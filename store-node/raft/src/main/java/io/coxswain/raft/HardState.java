@@ -10,7 +10,7 @@ public record HardState(long term, long vote, long commit) {
   public static final HardState INITIAL = new HardState(0, MemberId.NONE, 0);
 
   public HardState {
-    Checks.requireCounter("term", term);
-    Checks.requireCounter("commit", commit);
+    Checks.requireNonNegative("term", term);
+    Checks.requireNonNegative("commit", commit);
   }
 }

@@ -20,21 +20,21 @@ final class HintHandler {
   /// Handles a hint, and returns whether the leader may have messages to send.
   boolean handle(Input.Hint hint) {
     return switch (hint) {
-      case Input.TransferLeadership(long to) -> transfer(to);
+      case Input.TransferLeadership(long to) -> tryBeginTransfer(to);
       case Input.SnapshotSent(long to, boolean ok) -> {
         Peer peer = peers.get(to);
         if (peer != null) {
-          peer.progress.snapshotSent(ok);
+          peer.progress.onSnapshotSent(ok);
           peer.resetStallTimer(core.now());
         }
         yield false;
       }
       case Input.Unreachable(long id) -> {
-        probe(peers.get(id));
+        switchToProbing(peers.get(id));
         yield false;
       }
       case Input.PeerGone(long id) -> {
-        probe(peers.get(id));
+        switchToProbing(peers.get(id));
         yield false;
       }
       case Input.Reachable(long id) -> {
@@ -47,7 +47,7 @@ final class HintHandler {
     };
   }
 
-  private boolean transfer(long to) {
+  private boolean tryBeginTransfer(long to) {
     Peer peer = peers.get(to);
     if (peer == null || !core.conf().isVoter(to)) {
       return false;
@@ -58,7 +58,7 @@ final class HintHandler {
 
   /// Switches a peer to probing after message loss, because further pipelined appends would all be
   /// rejected.
-  private static void probe(@Nullable Peer peer) {
+  private static void switchToProbing(@Nullable Peer peer) {
     if (peer != null && peer.progress.state() == ProgressState.REPLICATE) {
       peer.progress.becomeProbe();
     }

@@ -90,16 +90,16 @@ final class Leader implements Role {
 
   @Override
   public void tick() {
-    transfer.expire();
-    if (Deadline.due(core.now(), commitDelay.deadlineNanos())) {
-      commitDelay.end();
+    transfer.abortIfExpired();
+    if (Deadline.isDue(core.now(), commitDelay.deadlineNanos())) {
+      commitDelay.stopWaiting();
       dirty = true;
     }
     dirty |= reads.isRoundDue();
-    if (Deadline.due(core.now(), quorumDeadlineNanos())) {
+    if (Deadline.isDue(core.now(), quorumDeadlineNanos())) {
       core.becomeFollower(core.term(), MemberId.NONE);
-    } else if (Deadline.due(core.now(), broadcastDeadlineNanos())) {
-      tempo.maybeAdoptEpoch(gate.ownTermCommitted());
+    } else if (Deadline.isDue(core.now(), broadcastDeadlineNanos())) {
+      tempo.maybeAdoptEpoch(gate.hasCommittedInOwnTerm());
       broadcastHeartbeat();
     }
   }
@@ -120,7 +120,7 @@ final class Leader implements Role {
   }
 
   private void sendHeartbeats(long round, Collection<Peer> receivers) {
-    if (gate.ownTermCommitted()) {
+    if (gate.hasCommittedInOwnTerm()) {
       reads.begin(round);
     }
     List<Long> succession = peers.successionOrder(tempo.effectiveTimeoutNanos());
@@ -163,7 +163,7 @@ final class Leader implements Role {
       return;
     }
     peer.recordContact(core.now());
-    if (gate.leavesOneVoter() && core.conf().isVoter(peer.id)) {
+    if (gate.isRemovingLeaderOfTwoVoters() && core.conf().isVoter(peer.id)) {
       transfer.begin(peer, tempo.effectiveTimeoutNanos());
     }
     switch (message) {
@@ -173,7 +173,7 @@ final class Leader implements Role {
       case Message.ProposeForward forward -> {
         if (!forward.payloads().isEmpty()) {
           propose(forward.payloads());
-          peer.awaitCommit(core.log.lastIndex());
+          peer.markAwaitingCommit(core.log.lastIndex());
         }
       }
       case Message.Append _,
@@ -202,7 +202,7 @@ final class Leader implements Role {
     }
     peer.recordHeartbeatAck(reply.round(), rounds.sentNanos(reply.round()));
     peer.recordTimingEpoch(reply.timingEpoch());
-    tempo.maybeAdoptEpoch(gate.ownTermCommitted());
+    tempo.maybeAdoptEpoch(gate.hasCommittedInOwnTerm());
     transfer.sendTimeoutNowIfCaughtUp(peer);
     replication.probeIfStalled(peer, tempo.heartbeatNanos());
     dirty = true;
@@ -225,7 +225,7 @@ final class Leader implements Role {
   }
 
   private void append(Payload payload) {
-    gate.appended(core.log.append(core.term(), payload));
+    gate.recordAppended(core.log.append(core.term(), payload));
     dirty = true;
   }
 
@@ -244,7 +244,7 @@ final class Leader implements Role {
   /// though a quorum has it (thesis 3.6.2).
   private void maybeCommit() {
     while (core.role() == this) {
-      long reached = Math.min(peers.quorumMatch(), gate.commitMax());
+      long reached = Math.min(peers.quorumMatch(), gate.maxCommittableIndex());
       if (reached <= core.log.commit() || core.log.termAt(reached) != core.term()) {
         return;
       }
@@ -254,9 +254,9 @@ final class Leader implements Role {
 
   @Override
   public void onCommitted(long bytes) {
-    gate.committed(bytes);
+    gate.recordCommitted(bytes);
     commitDelay.onCommit(core.now());
-    if (gate.ownTermCommitted()) {
+    if (gate.hasCommittedInOwnTerm()) {
       core.resetFailedElections();
     }
     dirty = true;
@@ -264,12 +264,12 @@ final class Leader implements Role {
 
   @Override
   public void onMembershipChanged() {
-    peers.all().forEach(peer -> peer.awaitCommit(core.log.commit()));
+    peers.all().forEach(peer -> peer.markAwaitingCommit(core.log.commit()));
     readQuorum.clear();
-    if (gate.committedPairRemoval()) {
+    if (gate.lastCommitLeftOneVoter()) {
       // The other voter exits when it learns of this commit. If a crash made this member forget
       // the commit, it would wait for that member's vote forever.
-      core.log.persistQueue().syncCommit();
+      core.log.persistQueue().requestCommitSync();
     }
     for (Peer removed : peers.syncWithMembership()) {
       // A final append tells the removed member that its removal has committed. It gets no further
@@ -314,7 +314,7 @@ final class Leader implements Role {
   /// after the follower's reads arrived, so it confirms leadership as a heartbeat response would.
   /// If the leader and this follower form a quorum, no heartbeat round is needed.
   private void handleReadRequest(Peer peer, long requestId) {
-    if (gate.ownTermCommitted() && peers.isQuorumWith(peer)) {
+    if (gate.hasCommittedInOwnTerm() && peers.isQuorumWith(peer)) {
       reads.reply(peer.id, requestId, core.log.commit());
       dirty = true;
     } else {
@@ -346,7 +346,7 @@ final class Leader implements Role {
     if (dirty) {
       dirty = false;
       sendAppends();
-      if (reads.isRoundDue() && gate.ownTermCommitted()) {
+      if (reads.isRoundDue() && gate.hasCommittedInOwnTerm()) {
         beginReadRound();
       }
     }
@@ -354,7 +354,7 @@ final class Leader implements Role {
 
   private void sendAppends() {
     if (transfer.isInProgress()) {
-      commitDelay.end();
+      commitDelay.stopWaiting();
     }
     boolean owesCommit = false;
     for (Peer peer : peers.all()) {
@@ -362,14 +362,14 @@ final class Leader implements Role {
       owesCommit |= peer.progress.needsCommitUpdate(core.log.commit());
     }
     if (!owesCommit) {
-      commitDelay.end();
+      commitDelay.stopWaiting();
     }
   }
 
   @Override
-  public void leave() {
+  public void onLeave() {
     reads.dropAll();
-    if (!gate.ownTermCommitted()) {
+    if (!gate.hasCommittedInOwnTerm()) {
       core.recordFailedElection();
     }
   }

@@ -25,7 +25,7 @@ final class LeaderTempo {
     this.core = core;
     this.peers = peers;
     this.retryNanos = retryNanos;
-    TimingHistory newest = newestInLog();
+    TimingHistory newest = latestTimingInLog();
     heartbeatNanos =
         Math.min(newest.current().heartbeatNanos(), newest.previous().heartbeatNanos());
     electionNanos = Math.max(newest.current().electionNanos(), newest.previous().electionNanos());
@@ -33,7 +33,7 @@ final class LeaderTempo {
 
   /// The last two timing epochs in the log. Uncommitted entries count, because another member may
   /// already know that they are committed.
-  private TimingHistory newestInLog() {
+  private TimingHistory latestTimingInLog() {
     TimingHistory history = core.timing.history();
     for (long index = core.log.commit() + 1; index <= core.log.lastIndex(); index++) {
       if (core.log.changeAt(index) instanceof Payload.Retiming retiming) {

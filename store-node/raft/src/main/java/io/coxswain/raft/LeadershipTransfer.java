@@ -42,8 +42,8 @@ final class LeadershipTransfer {
     }
   }
 
-  void expire() {
-    if (Deadline.due(core.now(), deadlineNanos)) {
+  void abortIfExpired() {
+    if (Deadline.isDue(core.now(), deadlineNanos)) {
       abort();
     }
   }

@@ -12,7 +12,7 @@ public final class MemberId {
     return Long.toHexString(id);
   }
 
-  static void require(String name, long id) {
+  static void requireValid(String name, long id) {
     Checks.require(id != NONE, name + " must name a member", id);
   }
 }

@@ -26,7 +26,7 @@ final class Outbox {
   }
 
   /// Holds back all messages collected so far until the next [Ready] is persisted.
-  void deferAll() {
+  void deferMessagesUntilPersisted() {
     messagesAfterPersist.addAll(messagesNow);
     messagesNow.clear();
   }
@@ -47,7 +47,7 @@ final class Outbox {
     snapshotsToSend.add(new Ready.SnapshotRequest(to, term, minimumIndex));
   }
 
-  void install(SnapshotMeta meta) {
+  void setSnapshotToInstall(SnapshotMeta meta) {
     snapshotToInstall = meta;
   }
 

@@ -42,7 +42,7 @@ final class Peer {
     everHeard = true;
   }
 
-  boolean everHeard() {
+  boolean hasEverResponded() {
     return everHeard;
   }
 
@@ -78,7 +78,7 @@ final class Peer {
     return timingEpoch;
   }
 
-  void awaitCommit(long index) {
+  void markAwaitingCommit(long index) {
     awaitedIndex = Math.max(awaitedIndex, index);
   }
 

@@ -67,14 +67,14 @@ final class Peers {
   /// The highest index that a quorum has on disk. The leader counts with its own persisted index.
   long quorumMatch() {
     long own = core.log.persistQueue().persistedIndex();
-    return Quorum.reachedBy(
+    return Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? own : voter(id).progress.match());
   }
 
   /// The newest heartbeat round that a quorum has acknowledged. The leader counts as having
   /// acknowledged `latestRound`.
   long quorumRound(long latestRound) {
-    return Quorum.reachedBy(
+    return Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? latestRound : voter(id).ackedRound());
   }
 
@@ -91,19 +91,19 @@ final class Peers {
 
   /// Whether this member and `peer` are a quorum.
   boolean isQuorumWith(Peer peer) {
-    return Quorum.reachedBy(core.conf().voters(), id -> id == core.id() || id == peer.id ? 1 : 0)
+    return Quorum.highestValueReached(core.conf().voters(), id -> id == core.id() || id == peer.id ? 1 : 0)
         == 1;
   }
 
   /// The time since the leader last heard from a quorum.
   long quorumSilenceNanos() {
-    return -Quorum.reachedBy(
+    return -Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? 0 : -voter(id).silenceNanos(core.now()));
   }
 
   /// Age of the newest heartbeat that a quorum has answered.
   long quorumContactGapNanos() {
-    return -Quorum.reachedBy(
+    return -Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? 0 : voter(id).ackedSentNanos() - core.now());
   }
 

@@ -56,11 +56,11 @@ final class PersistQueue {
 
   /// Requests an fsync of the current commit index. A change of the commit index alone is normally
   /// not fsynced.
-  void syncCommit() {
+  void requestCommitSync() {
     commitSequence = NEXT_BATCH;
   }
 
-  /// Whether the fsync from [#syncCommit()] is outstanding. Until it completes, no entry is applied
+  /// Whether the fsync from [#requestCommitSync()] is outstanding. Until it completes, no entry is applied
   /// and no message is sent.
   boolean isCommitSyncPending() {
     return commitSequence != 0;
@@ -79,7 +79,7 @@ final class PersistQueue {
   }
 
   /// Records that every batch up to and including `sequence` is on disk.
-  void completed(long sequence) {
+  void markPersistedThrough(long sequence) {
     if (sequence >= commitSequence) {
       commitSequence = 0;
     }
@@ -103,7 +103,7 @@ final class PersistQueue {
   }
 
   /// Records that a durable snapshot has replaced the log up to `index`.
-  void restoredAt(long index) {
+  void resetToSnapshot(long index) {
     truncateAfter(index);
     persistedIndex = index;
   }

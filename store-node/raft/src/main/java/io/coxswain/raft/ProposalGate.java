@@ -33,17 +33,17 @@ final class ProposalGate {
     }
   }
 
-  boolean ownTermCommitted() {
+  boolean hasCommittedInOwnTerm() {
     return core.log.commit() >= ownTermIndex;
   }
 
   /// Whether the newest committed entry removes one of two voters.
-  boolean committedPairRemoval() {
+  boolean lastCommitLeftOneVoter() {
     return pairRemovalIndex == core.log.commit();
   }
 
   /// Whether an uncommitted entry removes this leader, and leaves one voter.
-  boolean leavesOneVoter() {
+  boolean isRemovingLeaderOfTwoVoters() {
     return pairRemovalIndex > core.log.commit()
         && core.log.changeAt(pairRemovalIndex) instanceof Payload.Membership(ConfChange change)
         && change.memberId() == core.id();
@@ -52,11 +52,11 @@ final class ProposalGate {
   /// The highest index that this leader may commit. A leader that is being removed from a two-voter
   /// cluster leaves the commit of that removal to the other voter. Otherwise that voter could miss
   /// the commit, and wait forever for the removed member's vote.
-  long commitMax() {
-    return leavesOneVoter() ? pairRemovalIndex - 1 : Long.MAX_VALUE;
+  long maxCommittableIndex() {
+    return isRemovingLeaderOfTwoVoters() ? pairRemovalIndex - 1 : Long.MAX_VALUE;
   }
 
-  void committed(long bytes) {
+  void recordCommitted(long bytes) {
     uncommittedBytes -= bytes;
   }
 
@@ -78,7 +78,7 @@ final class ProposalGate {
   }
 
   /// Records an entry that the leader has appended.
-  void appended(Entry entry) {
+  void recordAppended(Entry entry) {
     uncommittedBytes += entry.sizeBytes();
     if (removesOneOfTwoVoters(entry.payload())) {
       pairRemovalIndex = entry.index();
@@ -105,7 +105,7 @@ final class ProposalGate {
   }
 
   private Optional<Reason> confRefusal(ConfChange change) {
-    Optional<Reason> pending = pendingChange();
+    Optional<Reason> pending = pendingChangeRefusal();
     if (pending.isPresent()) {
       return pending;
     }
@@ -119,7 +119,7 @@ final class ProposalGate {
   }
 
   private Optional<Reason> timingRefusal(Timing timing) {
-    Optional<Reason> pending = pendingChange();
+    Optional<Reason> pending = pendingChangeRefusal();
     if (pending.isPresent()) {
       return pending;
     }
@@ -128,9 +128,9 @@ final class ProposalGate {
         : Optional.of(Reason.STALE_TIMING_EPOCH);
   }
 
-  private Optional<Reason> pendingChange() {
+  private Optional<Reason> pendingChangeRefusal() {
     long commit = core.log.commit();
-    if (!ownTermCommitted()) {
+    if (!hasCommittedInOwnTerm()) {
       return Optional.of(Reason.NOT_READY);
     }
     if (confChangeIndex > commit) {

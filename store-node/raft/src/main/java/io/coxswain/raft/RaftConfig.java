@@ -29,7 +29,7 @@ public record RaftConfig(
     int pendingReadsMax,
     int learnersMax) {
   public RaftConfig {
-    MemberId.require("id", id);
+    MemberId.requireValid("id", id);
     Checks.require(appendBytesMax > 0, "appendBytesMax must be > 0", appendBytesMax);
     Checks.require(inflightMessagesMax > 0, "inflightMessagesMax must be > 0", inflightMessagesMax);
     Checks.require(
@@ -40,7 +40,7 @@ public record RaftConfig(
     Checks.require(unappliedBytesMax > 0, "unappliedBytesMax must be > 0", unappliedBytesMax);
     Checks.require(tailBytesMax > 0, "tailBytesMax must be > 0", tailBytesMax);
     Checks.require(pendingReadsMax > 0, "pendingReadsMax must be > 0", pendingReadsMax);
-    Checks.requireCounter("learnersMax", learnersMax);
+    Checks.requireNonNegative("learnersMax", learnersMax);
   }
 
   /// Bounds that suit requests of up to 1.5 MiB, and one learner as in etcd.

@@ -137,7 +137,7 @@ final class RaftLog {
     return reads.getOrRequest(from, to, bytesMax);
   }
 
-  EvictedReads reads() {
+  EvictedReads evictedReads() {
     return reads;
   }
 
@@ -160,13 +160,13 @@ final class RaftLog {
     entries.evict(persist.persistedIndex(), tailBytesMax);
   }
 
-  long heldBytes() {
-    return entries.heldBytes();
+  long bytesInMemory() {
+    return entries.bytesInMemory();
   }
 
   /// Whether unpersisted entries exceed the memory limit. They can be evicted after the next fsync.
   boolean isFull() {
-    return entries.heldBytes() > tailBytesMax;
+    return entries.bytesInMemory() > tailBytesMax;
   }
 
   void commitTo(long index) {
@@ -195,8 +195,8 @@ final class RaftLog {
   }
 
   /// Whether entries are ready to apply. An entry must be on this member's disk first.
-  boolean hasCommitted(long unappliedBytesMax) {
-    return handedOut < appliable()
+  boolean hasEntriesToApply(long unappliedBytesMax) {
+    return handedOut < maxAppliableIndex()
         && !persist.isCommitSyncPending()
         && unappliedBytes < unappliedBytesMax
         && !reads.isInFlight(handedOut + 1);
@@ -205,10 +205,10 @@ final class RaftLog {
   /// Returns the next entries to apply, each only once. It stops at the byte limit or at an evicted
   /// entry.
   List<Entry> takeCommitted(long unappliedBytesMax) {
-    if (!hasCommitted(unappliedBytesMax)) {
+    if (!hasEntriesToApply(unappliedBytesMax)) {
       return List.of();
     }
-    List<Entry> taken = slice(handedOut + 1, appliable(), unappliedBytesMax - unappliedBytes);
+    List<Entry> taken = slice(handedOut + 1, maxAppliableIndex(), unappliedBytesMax - unappliedBytes);
     handedOut += taken.size();
     unappliedBytes += Entry.sizeBytesOf(taken);
     return taken;
@@ -234,7 +234,7 @@ final class RaftLog {
   /// Resets the log after installing a snapshot at `(index, term)`.
   void restore(long index, long term) {
     entries.reset(index, term);
-    persist.restoredAt(index);
+    persist.resetToSnapshot(index);
     commit = index;
     handedOut = index;
     applied = index;
@@ -243,17 +243,17 @@ final class RaftLog {
   }
 
   /// Describes a violation of the class invariant, or returns empty if it holds.
-  Optional<String> brokenInvariant() {
+  Optional<String> findInvariantViolation() {
     boolean ordered =
         baseIndex() <= applied
             && applied <= handedOut
-            && handedOut <= appliable()
+            && handedOut <= maxAppliableIndex()
             && commit <= lastIndex()
             && persist.persistedIndex() <= lastIndex();
     return ordered ? Optional.empty() : Optional.of("the log's indexes are out of order");
   }
 
-  private long appliable() {
+  private long maxAppliableIndex() {
     return Math.min(commit, persist.persistedIndex());
   }
 

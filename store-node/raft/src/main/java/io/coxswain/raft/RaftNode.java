@@ -37,7 +37,7 @@ public final class RaftNode {
   public void step(Input input, long nowNanos) {
     core.step(input, nowNanos);
     core.log
-        .brokenInvariant()
+        .findInvariantViolation()
         .ifPresent(broken -> {
           throw new InvariantViolation(broken + " after " + input, StatusReport.dump(core));
         });
@@ -48,16 +48,16 @@ public final class RaftNode {
     return !core.outbox.isEmpty()
         || core.role().wantsFlush()
         || core.log.hasUnwritten()
-        || !hardStateNow().equals(hardState)
+        || !currentHardState().equals(hardState)
         || canApply()
-        || core.log.reads().hasRequests()
-        || !roleNow().equals(announced);
+        || core.log.evictedReads().hasRequests()
+        || !currentRole().equals(announced);
   }
 
   /// Returns the work that has accumulated since the previous call.
   public Ready takeReady() {
     core.role().flush();
-    HardState newest = hardStateNow();
+    HardState newest = currentHardState();
     boolean hardStateChanged = !newest.equals(hardState);
     boolean mustSync =
         core.log.hasUnwritten()
@@ -66,13 +66,13 @@ public final class RaftNode {
             || newest.vote() != hardState.vote();
     boolean mustWrite = core.log.hasUnwritten() || hardStateChanged;
     hardState = newest;
-    Ready.RoleChange role = roleNow();
+    Ready.RoleChange role = currentRole();
     boolean roleChanged = !role.equals(announced);
     announced = role;
     List<Entry> committed =
         core.isInstalling() ? List.of() : core.log.takeCommitted(unappliedBytesMax);
     if (core.log.persistQueue().isCommitSyncPending()) {
-      core.outbox.deferAll();
+      core.outbox.deferMessagesUntilPersisted();
     }
     sequence++;
     Ready ready =
@@ -82,7 +82,7 @@ public final class RaftNode {
             mustSync,
             core.log.takeUnwritten(),
             committed,
-            core.log.reads().endTurn(),
+            core.log.evictedReads().endTurn(),
             roleChanged ? Optional.of(role) : Optional.empty());
     if (mustWrite) {
       core.log
@@ -119,7 +119,7 @@ public final class RaftNode {
   /// The size of the log entries in memory. It exceeds [RaftConfig#tailBytesMax()] by at most one
   /// batch.
   public long logBytesInMemory() {
-    return core.log.heldBytes();
+    return core.log.bytesInMemory();
   }
 
   public RaftStatus status() {
@@ -127,14 +127,14 @@ public final class RaftNode {
   }
 
   private boolean canApply() {
-    return !core.isInstalling() && core.log.hasCommitted(unappliedBytesMax);
+    return !core.isInstalling() && core.log.hasEntriesToApply(unappliedBytesMax);
   }
 
-  private HardState hardStateNow() {
+  private HardState currentHardState() {
     return new HardState(core.term(), core.vote(), core.log.commit());
   }
 
-  private Ready.RoleChange roleNow() {
+  private Ready.RoleChange currentRole() {
     return new Ready.RoleChange(core.role().kind(), core.term(), core.role().leader());
   }
 }

@@ -4,5 +4,5 @@ package io.coxswain.raft;
 @FunctionalInterface
 public interface RandomSource {
   /// A number in `[0, bound)`; `bound` is at least 1.
-  long below(long bound);
+  long nextLongBelow(long bound);
 }

@@ -46,7 +46,7 @@ final class ReadRounds {
 
   /// Whether a heartbeat round should begin for the reads that wait.
   boolean isRoundDue() {
-    return !waiting.isEmpty() && (inFlight.isEmpty() || Deadline.due(core.now(), deadlineNanos()));
+    return !waiting.isEmpty() && (inFlight.isEmpty() || Deadline.isDue(core.now(), deadlineNanos()));
   }
 
   /// When to start a round for the pending reads, even if earlier rounds are unconfirmed.
@@ -93,7 +93,7 @@ final class ReadRounds {
     core.outbox.sendNow(new Message.ReadReply(core.id(), to, core.term(), requestId, index));
     Peer peer = peers.get(to);
     if (peer != null) {
-      peer.awaitCommit(index);
+      peer.markAwaitingCommit(index);
     }
   }
 

@@ -78,5 +78,5 @@ sealed interface Role permits Follower, Candidacy, Leader {
   default void flush() {}
 
   /// Called before the member leaves this role, which must drop its pending reads.
-  default void leave() {}
+  default void onLeave() {}
 }

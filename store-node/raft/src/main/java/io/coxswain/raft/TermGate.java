@@ -43,11 +43,11 @@ final class TermGate {
           Message.ReadRequest _,
           Message.ReadReply _,
           Message.ProposeForward _ ->
-          receiveInTerm(message);
+          checkTermAndDispatch(message);
     }
   }
 
-  private void receiveInTerm(Message message) {
+  private void checkTermAndDispatch(Message message) {
     if (message.term() < core.term()) {
       if (message instanceof Message.InstallSnapshot offer) {
         core.role().onSnapshotFromOldTerm(offer);

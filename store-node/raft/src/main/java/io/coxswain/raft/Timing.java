@@ -18,7 +18,7 @@ public record Timing(long epoch, long heartbeatNanos, long electionNanos, long j
   public static final long ELECTION_NANOS_MAX = 3_600_000_000_000L;
 
   public Timing {
-    Checks.requireCounter("epoch", epoch);
+    Checks.requireNonNegative("epoch", epoch);
     Checks.require(heartbeatNanos > 0, "heartbeatNanos must be > 0", heartbeatNanos);
     Checks.require(
         electionNanos / HEARTBEATS_PER_ELECTION_MIN >= heartbeatNanos,

@@ -12,29 +12,29 @@ class ConfStateTest {
 
   @Test
   void aLearnerIsAddedPromotedAndRemoved() {
-    ConfState learning = three.after(change(Kind.ADD_LEARNER, 4), 7);
+    ConfState learning = three.withChange(change(Kind.ADD_LEARNER, 4), 7);
     assertThat(learning).isEqualTo(new ConfState(7, List.of(1L, 2L, 3L), List.of(4L)));
-    ConfState promoted = learning.after(change(Kind.ADD_VOTER, 4), 8);
+    ConfState promoted = learning.withChange(change(Kind.ADD_VOTER, 4), 8);
     assertThat(promoted).isEqualTo(new ConfState(8, List.of(1L, 2L, 3L, 4L), List.of()));
-    assertThat(promoted.after(change(Kind.REMOVE, 1), 9).voters()).containsExactly(2L, 3L, 4L);
-    assertThat(promoted.after(change(Kind.UPDATE, 2), 9).index()).isEqualTo(9);
+    assertThat(promoted.withChange(change(Kind.REMOVE, 1), 9).voters()).containsExactly(2L, 3L, 4L);
+    assertThat(promoted.withChange(change(Kind.UPDATE, 2), 9).index()).isEqualTo(9);
   }
 
   @Test
   void whatMakesNoSenseDoesNothing() {
-    assertThat(three.after(change(Kind.ADD_VOTER, 1), 7)).isSameAs(three);
-    assertThat(three.after(change(Kind.ADD_LEARNER, 1), 7)).isSameAs(three);
-    assertThat(three.after(change(Kind.REMOVE, 9), 7)).isSameAs(three);
-    assertThat(three.after(change(Kind.UPDATE, 9), 7)).isSameAs(three);
+    assertThat(three.withChange(change(Kind.ADD_VOTER, 1), 7)).isSameAs(three);
+    assertThat(three.withChange(change(Kind.ADD_LEARNER, 1), 7)).isSameAs(three);
+    assertThat(three.withChange(change(Kind.REMOVE, 9), 7)).isSameAs(three);
+    assertThat(three.withChange(change(Kind.UPDATE, 9), 7)).isSameAs(three);
     ConfState one = ConfState.ofVoters(1L);
-    assertThat(one.after(change(Kind.REMOVE, 1), 7)).isSameAs(one);
+    assertThat(one.withChange(change(Kind.REMOVE, 1), 7)).isSameAs(one);
   }
 
   @Test
   void aMembershipNobodyFoundedIsNotGuessed() {
     ConfState unknown = new ConfState(0, List.of(), List.of());
-    assertThat(unknown.after(change(Kind.ADD_VOTER, 4), 9)).isSameAs(unknown);
-    assertThat(unknown.after(change(Kind.ADD_VOTER, 1), 1).voters()).containsExactly(1L);
+    assertThat(unknown.withChange(change(Kind.ADD_VOTER, 4), 9)).isSameAs(unknown);
+    assertThat(unknown.withChange(change(Kind.ADD_VOTER, 1), 1).voters()).containsExactly(1L);
   }
 
   @Test

@@ -82,7 +82,7 @@ class EntryBufferTest {
     EntryBuffer buffer = filled(4, 1, 2, 2, 3, 3);
     int one = buffer.sizeAt(5);
     buffer.evict(7, 2L * one);
-    assertThat(buffer.heldBytes()).isEqualTo(2L * one);
+    assertThat(buffer.bytesInMemory()).isEqualTo(2L * one);
     assertThat(buffer.isInMemory(6)).isFalse();
     assertThat(buffer.isInMemory(7)).isTrue();
     assertThat(buffer.termAt(5)).isEqualTo(2);
@@ -97,7 +97,7 @@ class EntryBufferTest {
     buffer.evict(1, 0);
     assertThat(List.of(buffer.isInMemory(1), buffer.isInMemory(2), buffer.isInMemory(3)))
         .containsExactly(false, true, true);
-    assertThat(buffer.heldBytes()).isEqualTo(2L * buffer.sizeAt(2));
+    assertThat(buffer.bytesInMemory()).isEqualTo(2L * buffer.sizeAt(2));
   }
 
   @Test
@@ -109,7 +109,7 @@ class EntryBufferTest {
     buffer.add(change);
     buffer.add(entry(1, 3));
     buffer.evict(3, 0);
-    assertThat(buffer.heldBytes()).isZero();
+    assertThat(buffer.bytesInMemory()).isZero();
     assertThat(buffer.membershipChanges()).containsExactly(change);
     assertThat(buffer.slice(2, 3, Long.MAX_VALUE)).containsExactly(change);
   }
@@ -119,13 +119,13 @@ class EntryBufferTest {
     EntryBuffer buffer = filled(0, 0, 1, 1, 1, 1);
     buffer.evict(3, 0);
     buffer.truncateAfter(2);
-    assertThat(buffer.heldBytes()).isZero();
+    assertThat(buffer.bytesInMemory()).isZero();
     buffer.add(entry(2, 3));
     assertThat(buffer.isInMemory(3)).isTrue();
     buffer.dropThrough(2);
-    assertThat(buffer.heldBytes()).isEqualTo(buffer.sizeAt(3));
+    assertThat(buffer.bytesInMemory()).isEqualTo(buffer.sizeAt(3));
     buffer.dropThrough(3);
-    assertThat(buffer.heldBytes()).isZero();
+    assertThat(buffer.bytesInMemory()).isZero();
   }
 
   private static EntryBuffer filled(long baseIndex, long baseTerm, long... terms) {

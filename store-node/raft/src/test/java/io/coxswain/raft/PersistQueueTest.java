@@ -13,11 +13,11 @@ class PersistQueueTest {
     queue.recordSubmitted(2, 15, 4, 0);
     assertThat(queue.persistedIndex()).isEqualTo(10);
 
-    queue.completed(1);
+    queue.markPersistedThrough(1);
     assertThat(queue.persistedIndex()).isEqualTo(12);
     assertThat(queue.isTermDurable(4)).isFalse();
 
-    queue.completed(2);
+    queue.markPersistedThrough(2);
     assertThat(queue.persistedIndex()).isEqualTo(15);
     assertThat(queue.isTermDurable(4)).isTrue();
     assertThat(queue.isVoteDurable(3, 1)).isFalse();
@@ -33,20 +33,20 @@ class PersistQueueTest {
     queue.truncateAfter(10);
     queue.recordSubmitted(3, 12, 5, 2);
 
-    queue.completed(1);
+    queue.markPersistedThrough(1);
     assertThat(queue.persistedIndex()).isEqualTo(10);
-    queue.completed(2);
+    queue.markPersistedThrough(2);
     assertThat(queue.persistedIndex()).isEqualTo(10);
-    queue.completed(3);
+    queue.markPersistedThrough(3);
     assertThat(queue.persistedIndex()).isEqualTo(12);
   }
 
   @Test
   void aSnapshotCountsAsOnDisk() {
     queue.recordSubmitted(1, 30, 3, 1);
-    queue.restoredAt(20);
+    queue.resetToSnapshot(20);
     assertThat(queue.persistedIndex()).isEqualTo(20);
-    queue.completed(1);
+    queue.markPersistedThrough(1);
     assertThat(queue.persistedIndex()).isEqualTo(20);
   }
 }

@@ -40,7 +40,7 @@ record ExpectedStall(Stall stall, double perHour) {
     for (Stall stall : newestFirst) {
       List<Long> ages = new ArrayList<>();
       for (Stall other : newestFirst) {
-        if (isEvidenceFor(other, stall)) {
+        if (isRepetitionOf(other, stall)) {
           ages.add(other.ageMillis());
         }
       }
@@ -52,7 +52,7 @@ record ExpectedStall(Stall stall, double perHour) {
     return expected;
   }
 
-  private static boolean isEvidenceFor(Stall other, Stall stall) {
+  private static boolean isRepetitionOf(Stall other, Stall stall) {
     return other.kind().endsWithElection() == stall.kind().endsWithElection()
         && SIMILAR_FACTOR * other.millis() >= stall.millis();
   }

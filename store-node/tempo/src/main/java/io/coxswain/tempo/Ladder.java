@@ -21,21 +21,21 @@ public final class Ladder {
   private Ladder() {}
 
   /// Rounds `millis` up to a step of the election timeout, or down to the highest step.
-  public static long electionAtLeast(double millis) {
-    return atLeast(ELECTION_MILLIS, millis);
+  public static long roundUpElectionTimeout(double millis) {
+    return roundUp(ELECTION_MILLIS, millis);
   }
 
   /// Rounds `millis` up to a step of the heartbeat interval, or down to the highest step.
-  static long heartbeatAtLeast(double millis) {
-    return atLeast(HEARTBEAT_MILLIS, millis);
+  static long roundUpHeartbeat(double millis) {
+    return roundUp(HEARTBEAT_MILLIS, millis);
   }
 
   /// The steps of the election timeout that are at least `millis`, in ascending order.
-  static long[] electionsFrom(long millis) {
+  static long[] electionTimeoutsFrom(long millis) {
     return LongStream.of(ELECTION_MILLIS).filter(rung -> rung >= millis).toArray();
   }
 
-  private static long atLeast(long[] rungs, double millis) {
+  private static long roundUp(long[] rungs, double millis) {
     for (long rung : rungs) {
       if (rung >= millis) {
         return rung;

@@ -35,7 +35,7 @@ public record Measurements(
     stalls = stalls.stream().filter(stall -> voting.contains(stall.leader())).toList();
   }
 
-  Measurements without(Set<String> names) {
+  Measurements withoutVoters(Set<String> names) {
     Set<String> kept = new HashSet<>(voters);
     kept.removeAll(names);
     return new Measurements(

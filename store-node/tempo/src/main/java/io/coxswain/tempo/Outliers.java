@@ -31,12 +31,12 @@ final class Outliers {
   /// voters still form a quorum.
   ///
   /// @param before the voters that are currently excluded
-  static Set<String> of(Measurements all, TempoBounds bounds, Set<String> before) {
+  static Set<String> findVotersToExclude(Measurements all, TempoBounds bounds, Set<String> before) {
     Set<String> farBefore = new HashSet<>(before);
     farBefore.removeAll(all.spare());
     Set<String> excluded = new HashSet<>(all.spare());
     excluded.addAll(
-        distantVoters(all.without(all.spare()), all.voters().size(), bounds, farBefore));
+        distantVoters(all.withoutVoters(all.spare()), all.voters().size(), bounds, farBefore));
     return Set.copyOf(excluded);
   }
 
@@ -59,11 +59,11 @@ final class Outliers {
     double best =
         choices.stream()
             .mapToDouble(
-                out -> new TempoFormula(measured.without(out), bounds).timeoutForRoundTripMillis())
+                out -> new TempoFormula(measured.withoutVoters(out), bounds).timeoutForRoundTripMillis())
             .min()
             .orElseThrow();
     return choices.stream()
-        .filter(out -> isCloseToBest(measured.without(out), bounds, margin * best))
+        .filter(out -> isCloseToBest(measured.withoutVoters(out), bounds, margin * best))
         .min(
             Comparator.<Set<String>>comparingInt(Set::size)
                 .thenComparing(out -> !out.equals(before))

@@ -74,7 +74,7 @@ final class StallModel {
   }
 
   /// The recurring stalls of the selected kinds, the newest first.
-  List<Stall> stalls(Predicate<Stall.Kind> kinds) {
+  List<Stall> recurringStalls(Predicate<Stall.Kind> kinds) {
     return expected.stream()
         .map(ExpectedStall::stall)
         .filter(stall -> kinds.test(stall.kind()))
@@ -82,7 +82,7 @@ final class StallModel {
   }
 
   /// The cost of replacing a stalled leader: the election timeout plus the cost of a leader change.
-  double replacementMillis(long electionMillis) {
+  double leaderReplacementCostMillis(long electionMillis) {
     double changes =
         expected.stream()
             .filter(one -> one.stall().millis() > electionMillis)

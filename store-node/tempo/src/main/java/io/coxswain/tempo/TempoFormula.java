@@ -35,11 +35,11 @@ public final class TempoFormula {
     this.measured = measured;
     this.bounds = bounds;
     this.roundTrip = measured.roundTripMillis();
-    this.heartbeat = Math.max(bounds.heartbeatMillisMin(), Ladder.heartbeatAtLeast(roundTrip));
+    this.heartbeat = Math.max(bounds.heartbeatMillisMin(), Ladder.roundUpHeartbeat(roundTrip));
   }
 
   /// Formats a duration, for example as `0.03 ms`, `0.4 ms` or `120 ms`.
-  public static String millis(double value) {
+  public static String formatMillis(double value) {
     if (value > 0 && value < 0.1) {
       return Math.ceil(value * 100) / 100.0 + " ms";
     }
@@ -59,12 +59,12 @@ public final class TempoFormula {
     return new StallModel(measured, heartbeat, bounds.profile());
   }
 
-  /// The timeouts of [#target], without its explanation.
-  Timing timing(StallModel stalls) {
-    return bounded(desiredTimeoutMillis(stalls));
+  /// The timeouts of [#computeTarget], without its explanation.
+  Timing computeTiming(StallModel stalls) {
+    return clampedTiming(desiredTimeoutMillis(stalls));
   }
 
-  private Timing bounded(long electionMillis) {
+  private Timing clampedTiming(long electionMillis) {
     long jitter = Math.round(4 * (roundTrip + measured.syncMillis()));
     return bounds.clamp(heartbeat, electionMillis, jitter);
   }
@@ -80,7 +80,7 @@ public final class TempoFormula {
     long baseline = baselineMillis();
     long best = baseline;
     double least = stalls.costMillis(baseline, kinds);
-    for (long election : Ladder.electionsFrom(minTimeoutMillis())) {
+    for (long election : Ladder.electionTimeoutsFrom(minTimeoutMillis())) {
       double cost = stalls.costMillis(election, kinds) + Math.abs(election - baseline);
       if (election <= longestMillis && cost < least) {
         best = election;
@@ -93,32 +93,32 @@ public final class TempoFormula {
   /// The longest timeout that is worth waiting for a stalled leader. Without this limit, the timeout would stay just above pauses that
   /// keep growing, and every one of them would stop writes for its whole length.
   long longestWaitMillis(StallModel stalls) {
-    return Ladder.electionAtLeast(stalls.replacementMillis(baselineMillis()));
+    return Ladder.roundUpElectionTimeout(stalls.leaderReplacementCostMillis(baselineMillis()));
   }
 
   /// The election timeout without stalls.
   long baselineMillis() {
-    return Ladder.electionAtLeast(timeoutForRoundTripMillis());
+    return Ladder.roundUpElectionTimeout(timeoutForRoundTripMillis());
   }
 
-  Target target(StallModel stalls) {
+  Target computeTarget(StallModel stalls) {
     long baseline = baselineMillis();
     long wanted = desiredTimeoutMillis(stalls);
-    Cause cause = cause(stalls, wanted, baseline);
-    Timing timing = bounded(wanted);
+    Cause cause = explainTimeout(stalls, wanted, baseline);
+    Timing timing = clampedTiming(wanted);
     return timing.electionMillis() < wanted
         ? new Target(
             timing,
             Binding.BOUND,
             "election timeout %d ms is the maximum allowed; the measurements require %d ms (%s)"
-                .formatted(timing.electionMillis(), wanted, reason(cause)))
+                .formatted(timing.electionMillis(), wanted, describeCause(cause)))
         : new Target(
             timing,
             cause.binding(),
-            "election timeout " + timing.electionMillis() + " ms: " + reason(cause));
+            "election timeout " + timing.electionMillis() + " ms: " + describeCause(cause));
   }
 
-  private Cause cause(StallModel stalls, long wanted, long baseline) {
+  private Cause explainTimeout(StallModel stalls, long wanted, long baseline) {
     if (wanted > baseline) {
       return causeOfIncrease(stalls, wanted, baseline);
     }
@@ -130,18 +130,18 @@ public final class TempoFormula {
           Binding.LEADER_STALL,
           "the leader stalled %s, and replacing it (%s) costs less than waiting"
               .formatted(
-                  describeStalls(stalls.stalls(Stall.Kind::endsWithElection)),
-                  millis(stalls.leaderChangeMillis())));
+                  describeStalls(stalls.recurringStalls(Stall.Kind::endsWithElection)),
+                  formatMillis(stalls.leaderChangeMillis())));
     }
     int times = bounds.profile().roundTrips();
     if (times * roundTrip >= minTimeoutMillis()) {
-      return new Cause(Binding.ROUND_TRIP, times + " x " + slowestLink());
+      return new Cause(Binding.ROUND_TRIP, times + " x " + describeSlowestLink());
     }
     return minTimeoutMillis() > ELECTION_MILLIS_MIN
         ? new Cause(Binding.HEARTBEAT, "5 heartbeats of " + heartbeat + " ms")
         : new Cause(
             Binding.FLOOR,
-            "the lower limit for tuning; the longest round trip is " + millis(roundTrip));
+            "the lower limit for tuning; the longest round trip is " + formatMillis(roundTrip));
   }
 
   /// Explains a timeout above the baseline by the kind of stall whose cost it reduces most.
@@ -153,9 +153,9 @@ public final class TempoFormula {
                     stalls.costMillis(baseline, one::equals)
                         - stalls.costMillis(wanted, one::equals)))
             .orElseThrow();
-    String series = describeStalls(stalls.stalls(kind::equals));
+    String series = describeStalls(stalls.recurringStalls(kind::equals));
     String cheaper =
-        ", and waiting costs less than replacing it (" + millis(stalls.leaderChangeMillis()) + ")";
+        ", and waiting costs less than replacing it (" + formatMillis(stalls.leaderChangeMillis()) + ")";
     return switch (kind) {
       case LEADER_PAUSE -> new Cause(Binding.LATENESS, "the leader paused " + series + cheaper);
       case LEADER_CUT_OFF ->
@@ -181,18 +181,18 @@ public final class TempoFormula {
 
   /// The explanation for the user. It also names the slowest link if that link determines the
   /// heartbeat interval.
-  private String reason(Cause cause) {
+  private String describeCause(Cause cause) {
     return cause.binding() == Binding.ROUND_TRIP || roundTrip <= bounds.heartbeatMillisMin()
         ? cause.reason()
-        : cause.reason() + "; the heartbeat interval follows " + slowestLink();
+        : cause.reason() + "; the heartbeat interval follows " + describeSlowestLink();
   }
 
-  private String slowestLink() {
+  private String describeSlowestLink() {
     LinkMeasurement slowest =
         measured.links().stream()
             .max(Comparator.comparingDouble(LinkMeasurement::roundTripMillis))
             .orElseThrow();
     return "the round trip from %s to %s of %s"
-        .formatted(slowest.from(), slowest.to(), millis(roundTrip));
+        .formatted(slowest.from(), slowest.to(), formatMillis(roundTrip));
   }
 }

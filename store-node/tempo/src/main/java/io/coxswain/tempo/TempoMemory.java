@@ -44,17 +44,17 @@ public record TempoMemory(
     private static final int DOUBLINGS_MAX = 7;
 
     /// Records an increase. Consecutive increases without a decrease between them count as one.
-    Hold raised() {
+    Hold afterIncrease() {
       return lowerAfterMillis > 0
           ? this
           : new Hold(FIRST_MILLIS << Math.min(raises, DOUBLINGS_MAX), raises + 1);
     }
 
-    Hold lowered() {
+    Hold afterDecrease() {
       return new Hold(0, raises);
     }
 
-    long millis() {
+    long delayMillis() {
       return Math.max(FIRST_MILLIS, lowerAfterMillis);
     }
   }

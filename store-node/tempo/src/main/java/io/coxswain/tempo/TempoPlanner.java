@@ -23,7 +23,7 @@ public final class TempoPlanner {
   private static final long DEFAULT_HEARTBEAT_MILLIS = 100;
   private static final long DEFAULT_ELECTION_MILLIS = 1000;
 
-  private static final long DISTANCE_MILLIS = 10_000;
+  private static final long ROUND_TRIP_RAISE_DELAY_MILLIS = 10_000;
   private static final long CHANGE_INTERVAL_MILLIS = 4000;
 
   /// After this long without a timeout change, the backoff of [Hold] is reset.
@@ -54,11 +54,11 @@ public final class TempoPlanner {
   private TempoPlanner(TempoInput input, TempoMemory before) {
     this.input = input;
     current = input.current();
-    Set<String> excluded = Outliers.of(input.measured(), input.bounds(), before.excluded());
-    kept = input.measured().without(excluded);
+    Set<String> excluded = Outliers.findVotersToExclude(input.measured(), input.bounds(), before.excluded());
+    kept = input.measured().withoutVoters(excluded);
     formula = new TempoFormula(kept, input.bounds());
     stalls = formula.stallModel();
-    target = formula.target(stalls);
+    target = formula.computeTarget(stalls);
     lower = loweredTiming();
     long elapsed = input.elapsedMillis();
     long calm = input.disturbed() || !kept.isComplete() ? 0 : elapsed;
@@ -81,36 +81,36 @@ public final class TempoPlanner {
 
   private TempoPlan plan() {
     if (!input.bounds().allows(current)) {
-      Timing nearest = timing(current.heartbeatMillis(), current.electionMillis());
+      Timing nearest = clampedTiming(current.heartbeatMillis(), current.electionMillis());
       String reason = "the previous timeouts were outside the configured bounds";
-      return change(new Target(nearest, Binding.BOUND, reason), memory.hold());
+      return planChange(new Target(nearest, Binding.BOUND, reason), memory.hold());
     }
     if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
-      if (isRaiseWanted() && (isRaisedByStalls() || memory.raiseWantedMillis() > DISTANCE_MILLIS)) {
+      if (isRaiseWanted() && (isRaisedByStalls() || memory.raiseWantedMillis() > ROUND_TRIP_RAISE_DELAY_MILLIS)) {
         // An increase caused by a starting member adds no backoff, so it is reverted soon after the
         // member has settled.
         boolean temporary = input.disturbed() && isRaisedByStalls();
-        return change(
-            withReason(raisedTiming()), temporary ? memory.hold() : memory.hold().raised());
+        return planChange(
+            targetWithReason(raisedTiming()), temporary ? memory.hold() : memory.hold().afterIncrease());
       }
       if (canLower() && !isDecreaseUrgent() && isInitialTimeoutTooLong()) {
         long election = Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
-        return change(partialDecrease(timing(lower.heartbeatMillis(), election)), memory.hold());
+        return planChange(targetForDecreaseTo(clampedTiming(lower.heartbeatMillis(), election)), memory.hold());
       }
-      if (canLower() && (isDecreaseUrgent() || untilLowerMillis() == 0)) {
-        return change(decrease(), memory.hold().lowered());
+      if (canLower() && (isDecreaseUrgent() || millisUntilDecrease() == 0)) {
+        return planChange(nextDecreaseTarget(), memory.hold().afterDecrease());
       }
     }
     OptionalLong settlesIn =
-        canLower() ? OptionalLong.of(untilLowerMillis()) : OptionalLong.empty();
+        canLower() ? OptionalLong.of(millisUntilDecrease()) : OptionalLong.empty();
     return new TempoPlan(Optional.empty(), target, settlesIn, memory);
   }
 
-  private TempoPlan change(Target next, Hold hold) {
+  private TempoPlan planChange(Target next, Hold hold) {
     return new TempoPlan(Optional.of(next), target, OptionalLong.empty(), memory.afterChange(hold));
   }
 
-  private Target withReason(Timing next) {
+  private Target targetWithReason(Timing next) {
     long election = next.electionMillis();
     return new Target(
         next,
@@ -121,13 +121,13 @@ public final class TempoPlanner {
                 .formatted(election, target.reason()));
   }
 
-  private Target decrease() {
-    return partialDecrease(stopsAtDefaults() ? lowerToDefaults() : lower);
+  private Target nextDecreaseTarget() {
+    return targetForDecreaseTo(decreaseStopsAtDefaults() ? timingLoweredToDefaults() : lower);
   }
 
-  private Target partialDecrease(Timing next) {
+  private Target targetForDecreaseTo(Timing next) {
     if (next.equalsIgnoringJitter(lower)) {
-      return withReason(lower);
+      return targetWithReason(lower);
     }
     return new Target(
         next,
@@ -140,20 +140,20 @@ public final class TempoPlanner {
   /// longest one that tuning would choose for those stalls.
   private boolean isInitialTimeoutTooLong() {
     return memory.observedMillis() < OBSERVE_MILLIS
-        && !stalls.stalls(Stall.Kind::endsWithElection).isEmpty()
+        && !stalls.recurringStalls(Stall.Kind::endsWithElection).isEmpty()
         && current.electionMillis()
             > Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
   }
 
   /// Whether the next decrease stops at etcd's defaults because the cluster is new.
-  private boolean stopsAtDefaults() {
+  private boolean decreaseStopsAtDefaults() {
     return memory.observedMillis() < OBSERVE_MILLIS
         && !isDecreaseUrgent()
-        && !lowerToDefaults().equalsIgnoringJitter(current);
+        && !timingLoweredToDefaults().equalsIgnoringJitter(current);
   }
 
-  private Timing lowerToDefaults() {
-    return timing(
+  private Timing timingLoweredToDefaults() {
+    return clampedTiming(
         Math.clamp(DEFAULT_HEARTBEAT_MILLIS, lower.heartbeatMillis(), current.heartbeatMillis()),
         Math.clamp(DEFAULT_ELECTION_MILLIS, lower.electionMillis(), current.electionMillis()));
   }
@@ -168,7 +168,7 @@ public final class TempoPlanner {
   }
 
   private Timing raisedTiming() {
-    return timing(
+    return clampedTiming(
         Math.max(current.heartbeatMillis(), target.timing().heartbeatMillis()),
         Math.max(current.electionMillis(), target.timing().electionMillis()));
   }
@@ -178,8 +178,8 @@ public final class TempoPlanner {
       return current;
     }
     Timing safe =
-        new TempoFormula(kept.withRoundTripsScaledBy(LOWER_MARGIN), input.bounds()).timing(stalls);
-    return timing(
+        new TempoFormula(kept.withRoundTripsScaledBy(LOWER_MARGIN), input.bounds()).computeTiming(stalls);
+    return clampedTiming(
         Math.min(current.heartbeatMillis(), safe.heartbeatMillis()),
         Math.clamp(
             safe.electionMillis(), target.timing().electionMillis(), current.electionMillis()));
@@ -195,13 +195,13 @@ public final class TempoPlanner {
         > Math.max(URGENT_SHARE * ExpectedStall.HOUR_MILLIS, URGENT_SAVING * cost);
   }
 
-  private long untilLowerMillis() {
-    long hold = memory.hold().millis() - memory.calmMillis();
-    long observe = stopsAtDefaults() ? 0 : OBSERVE_MILLIS - memory.observedMillis();
+  private long millisUntilDecrease() {
+    long hold = memory.hold().delayMillis() - memory.calmMillis();
+    long observe = decreaseStopsAtDefaults() ? 0 : OBSERVE_MILLIS - memory.observedMillis();
     return Math.max(0, Math.max(hold, observe));
   }
 
-  private Timing timing(long heartbeat, long election) {
+  private Timing clampedTiming(long heartbeat, long election) {
     return input.bounds().clamp(heartbeat, election, target.timing().jitterMillis());
   }
 }

@@ -141,7 +141,7 @@ public final class MvccBench {
 
   private static long walkHistory(MvccStore kv) {
     long changes = 0;
-    try (ChangeCursor cursor = kv.history(Math.max(1, kv.currentRevision() - 100_000))) {
+    try (ChangeCursor cursor = kv.changesFrom(Math.max(1, kv.currentRevision() - 100_000))) {
       while (cursor.next()) {
         changes++;
       }
@@ -155,7 +155,7 @@ public final class MvccBench {
         () -> {
           kv.compact(kv.currentRevision());
           int steps = 0;
-          while (steps == 0 || kv.compactionPending()) {
+          while (steps == 0 || kv.isCompactionPending()) {
             try (Batch batch = state.newBatch()) {
               kv.compactStep(batch, 1_000);
               kv.seal(batch);

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /// A link counts as broken only if a responding member reports it as broken.
 public record BrokenLink(MemberId from, MemberId to) {
   /// The broken links among these voters.
-  public static List<BrokenLink> among(ClusterView view, Set<MemberId> voters) {
+  public static List<BrokenLink> findAmong(ClusterView view, Set<MemberId> voters) {
     return view.listedReports()
-        .flatMap(report -> Stream.concat(disconnected(report), diagnosed(report)))
+        .flatMap(report -> Stream.concat(disconnectedLinks(report), diagnosedLinks(report)))
         .filter(link -> voters.contains(link.from) && voters.contains(link.to))
         .distinct()
         .toList();
@@ -25,13 +25,13 @@ public record BrokenLink(MemberId from, MemberId to) {
     return (from.equals(one) && to.equals(other)) || (from.equals(other) && to.equals(one));
   }
 
-  private static Stream<BrokenLink> disconnected(MemberReport report) {
+  private static Stream<BrokenLink> disconnectedLinks(MemberReport report) {
     return report.links().stream()
         .filter(link -> !link.connected())
         .map(link -> new BrokenLink(report.memberId(), link.memberId()));
   }
 
-  private static Stream<BrokenLink> diagnosed(MemberReport report) {
+  private static Stream<BrokenLink> diagnosedLinks(MemberReport report) {
     return report.health().reported().getBrokenLinksList().stream()
         .map(
             pair -> new BrokenLink(new MemberId(pair.getOneId()), new MemberId(pair.getOtherId())));

@@ -11,7 +11,7 @@ public final class ClientDrain {
 
   /// The unready pods whose members respond, provided that there is a confirmed leader and a ready
   /// pod for clients to move to. Such a member closes its connections only if it is sick.
-  public static List<PodView> pods(ClusterView view) {
+  public static List<PodView> podsToDrain(ClusterView view) {
     if (view.spec().changesStopped()
         || view.confirmedLeader().isEmpty()
         || view.pods().values().stream().noneMatch(PodView::ready)) {

@@ -29,7 +29,7 @@ public final class ConnectedQuorum {
             evictable.add(member.memberId());
           }
         });
-    this.broken = BrokenLink.among(view, Sets.union(evictable, health.healthy()));
+    this.broken = BrokenLink.findAmong(view, Sets.union(evictable, health.healthy()));
   }
 
   /// The lowest `minAvailable` with which every choice of evictions leaves a connected quorum. It is 0 if no link is known to be broken.
@@ -44,13 +44,13 @@ public final class ConnectedQuorum {
   private int podsToKeep() {
     int evictions = 0;
     while (evictions < evictable.size()
-        && Sets.combinations(evictable, evictions + 1).stream().allMatch(this::survives)) {
+        && Sets.combinations(evictable, evictions + 1).stream().allMatch(this::survivesEvictionOf)) {
       evictions++;
     }
     return evictable.size() - evictions;
   }
 
-  private boolean survives(Set<MemberId> evicted) {
+  private boolean survivesEvictionOf(Set<MemberId> evicted) {
     Set<MemberId> staying = Sets.difference(health.healthy(), evicted);
     return listed.stream()
         .filter(member -> member.canLead() && staying.contains(member.memberId()))

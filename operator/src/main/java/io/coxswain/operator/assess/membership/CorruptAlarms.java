@@ -15,34 +15,34 @@ public final class CorruptAlarms {
   private CorruptAlarms() {}
 
   /// Whether the alarm says that this member's data differs.
-  public static boolean blames(ClusterView view, MemberId member) {
-    return blamed(view).contains(member);
+  public static boolean isRaisedFor(ClusterView view, MemberId member) {
+    return corruptMembers(view).contains(member);
   }
 
   /// The effect of the alarm and the next step; empty if it is not active.
   public static Optional<String> describe(ClusterView view) {
-    return blamed(view).isEmpty()
+    return corruptMembers(view).isEmpty()
         ? Optional.empty()
         : Optional.of("writes are rejected (CORRUPT): " + remedy(view));
   }
 
   private static String remedy(ClusterView view) {
-    if (blames(view, UNKNOWN)) {
+    if (isRaisedFor(view, UNKNOWN)) {
       return "the members' data differs and no majority agrees; see"
           + " docs/monitoring.md#coxswaindatadamaged";
     }
     String name = view.names().name();
     String namespace = view.names().namespace();
     return view.membersByPod().entrySet().stream()
-        .filter(member -> blames(view, member.getValue().memberId()))
+        .filter(member -> isRaisedFor(view, member.getValue().memberId()))
         .map(Map.Entry::getKey)
         .findFirst()
         .map(pod ->
             "the data of %s differs from that of the other members; to discard it, run: kubectl coxswain replace %s %s -n %s --no-wait"
                 .formatted(pod, name, pod, namespace))
         .or(() ->
-            view.membersElsewhere().stream()
-                .filter(member -> blames(view, member.memberId()))
+            view.nonLocalMembers().stream()
+                .filter(member -> isRaisedFor(view, member.memberId()))
                 .findFirst()
                 .map(member ->
                     "the data of %s differs from that of the other members; remove that member"
@@ -52,7 +52,7 @@ public final class CorruptAlarms {
                 .formatted(name, namespace));
   }
 
-  private static List<MemberId> blamed(ClusterView view) {
+  private static List<MemberId> corruptMembers(ClusterView view) {
     return view.confirmedLeader()
         .flatMap(leader -> leader.report().space())
         .map(MemberReport.Space::corruptMembers)

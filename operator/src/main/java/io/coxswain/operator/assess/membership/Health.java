@@ -32,7 +32,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
 
   /// The health as the confirmed leader sees it; empty without a confirmed leader.
   public static Optional<Health> of(ClusterView view) {
-    return view.confirmedLeader().map(leader -> asSeenBy(leader, SickMembers.followers(view)));
+    return view.confirmedLeader().map(leader -> asSeenBy(leader, SickMembers.sickFollowers(view)));
   }
 
   private static Health asSeenBy(LeaderView leader, Set<MemberId> sick) {
@@ -89,9 +89,9 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
   }
 
   /// The number of healthy voters that are not this StoreCluster's pods.
-  public int healthyElsewhere(ClusterView view) {
+  public int healthyNonLocalCount(ClusterView view) {
     return (int)
-        view.membersElsewhere().stream()
+        view.nonLocalMembers().stream()
             .filter(member -> healthy.contains(member.memberId()))
             .count();
   }
@@ -107,7 +107,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
             .filter(entry -> isUnhealthyVoter(entry.getValue()))
             .map(Map.Entry::getKey);
     Stream<String> elsewhere =
-        view.membersElsewhere().stream().filter(this::isUnhealthyVoter).map(Health::describe);
+        view.nonLocalMembers().stream().filter(this::isUnhealthyVoter).map(Health::describe);
     return Stream.concat(pods, elsewhere).toList();
   }
 

@@ -17,19 +17,19 @@ public final class SickMembers {
   private SickMembers() {}
 
   /// The followers that say that they are sick, to the operator or to another member.
-  static Set<MemberId> followers(ClusterView view) {
+  static Set<MemberId> sickFollowers(ClusterView view) {
     Set<String> names =
         findings(view).stream()
             .filter(finding -> HealthFindings.SICKNESSES.contains(finding.getCause()))
             .map(Finding::getCulprit)
             .collect(Collectors.toSet());
-    return followersThat(view, member -> names.contains(member.name()));
+    return matchingFollowers(view, member -> names.contains(member.name()));
   }
 
   /// The followers that must not become the leader, because the members would transfer leadership
   /// away from them again. They include a follower with more wrong-MTU findings than the leader,
   /// even if no entry has been blocked yet.
-  public static Set<MemberId> ineligible(ClusterView view) {
+  public static Set<MemberId> ineligibleToLead(ClusterView view) {
     // Ignore the reports of sick members, which cannot tell their own faults from those of others.
     Set<MemberId> reported =
         view.listedReports()
@@ -40,15 +40,15 @@ public final class SickMembers {
     List<Finding> findings = findings(view);
     long ofLeader =
         view.confirmedLeader()
-            .map(leader -> wrongMtus(findings, leader.report().name()))
+            .map(leader -> countWrongMtuFindings(findings, leader.report().name()))
             .orElse(0L);
-    return followersThat(
+    return matchingFollowers(
         view,
         member ->
-            reported.contains(member.memberId()) || wrongMtus(findings, member.name()) > ofLeader);
+            reported.contains(member.memberId()) || countWrongMtuFindings(findings, member.name()) > ofLeader);
   }
 
-  private static long wrongMtus(List<Finding> findings, String member) {
+  private static long countWrongMtuFindings(List<Finding> findings, String member) {
     return findings.stream()
         .filter(finding -> finding.getCause().equals(HealthFindings.WRONG_MTU))
         .filter(finding -> HealthFindings.culprits(finding).contains(member))
@@ -59,16 +59,16 @@ public final class SickMembers {
     return HealthFindings.union(view.listedReports().map(report -> report.health().reported()));
   }
 
-  private static Set<MemberId> followersThat(
+  private static Set<MemberId> matchingFollowers(
       ClusterView view, Predicate<MemberReport.Listed> matches) {
     return view.confirmedLeader().stream()
-        .flatMap(leader -> others(leader.report()))
+        .flatMap(leader -> otherMembers(leader.report()))
         .filter(matches)
         .map(MemberReport.Listed::memberId)
         .collect(Collectors.toSet());
   }
 
-  private static Stream<MemberReport.Listed> others(MemberReport report) {
+  private static Stream<MemberReport.Listed> otherMembers(MemberReport report) {
     return report.membership().members().stream()
         .filter(member -> !member.memberId().equals(report.memberId()));
   }

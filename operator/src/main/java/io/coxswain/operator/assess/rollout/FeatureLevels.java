@@ -16,7 +16,7 @@ public final class FeatureLevels {
 
   /// The feature level recorded in the status. It is empty if the leader reports another cluster
   /// ID, because a restore can lower the level.
-  public static Optional<FeatureLevelStatus> recorded(ClusterView view) {
+  public static Optional<FeatureLevelStatus> recordedLevel(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(VersionStatus::featureLevel)
         .filter(_ -> Objects.equals(clusterId(view), view.status().clusterId()));
@@ -24,24 +24,24 @@ public final class FeatureLevels {
 
   /// The highest active feature level that a member reports or the status records; empty if none is
   /// known.
-  public static Optional<Integer> inForce(ClusterView view) {
+  public static Optional<Integer> activeLevel(ClusterView view) {
     return Stream.concat(
             view.pods().keySet().stream()
                 .flatMap(pod -> report(view, pod).stream())
                 .map(report -> report.featureLevel().inForce()),
-            recorded(view).map(FeatureLevelStatus::current).stream())
+            recordedLevel(view).map(FeatureLevelStatus::current).stream())
         .max(Comparator.naturalOrder());
   }
 
-  /// Whether [#inForce] is up to date: a leader confirms it, or the operator has not begun to raise the recorded level.
-  static boolean isCertain(ClusterView view) {
+  /// Whether [#activeLevel] is up to date: a leader confirms it, or the operator has not begun to raise the recorded level.
+  static boolean isActiveLevelCertain(ClusterView view) {
     return view.confirmedLeader().isPresent()
-        || recorded(view).filter(level -> !Boolean.TRUE.equals(level.raising())).isPresent();
+        || recordedLevel(view).filter(level -> !Boolean.TRUE.equals(level.raising())).isPresent();
   }
 
   /// The highest level that all members support; empty if that is unknown.
-  public static Optional<Integer> supported(ClusterView view) {
-    Optional<Integer> before = recorded(view).map(FeatureLevelStatus::supported);
+  public static Optional<Integer> supportedLevel(ClusterView view) {
+    Optional<Integer> before = recordedLevel(view).map(FeatureLevelStatus::supported);
     boolean complete = allRespond(view);
     if (!complete && before.isEmpty()) {
       return Optional.empty();
@@ -59,7 +59,7 @@ public final class FeatureLevels {
   /// Whether every member and learner in the confirmed list has responded.
   public static boolean allRespond(ClusterView view) {
     return view.membership().isPresent()
-        && view.remoteReports().count() == view.membersElsewhere().size()
+        && view.remoteReports().count() == view.nonLocalMembers().size()
         && view.membersByPod().keySet().stream().allMatch(pod -> report(view, pod).isPresent());
   }
 

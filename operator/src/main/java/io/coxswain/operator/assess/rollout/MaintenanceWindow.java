@@ -29,13 +29,13 @@ public record MaintenanceWindow(DayOfWeek first, DayOfWeek last, LocalTime from,
     LocalTime from = LocalTime.parse(times[0]);
     Duration length = Duration.between(from, LocalTime.parse(times[1]));
     return new MaintenanceWindow(
-        day(days.substring(0, 3)),
-        day(days.substring(days.length() - 3)),
+        parseDay(days.substring(0, 3)),
+        parseDay(days.substring(days.length() - 3)),
         from,
         length.isPositive() ? length : length.plusDays(1));
   }
 
-  private static DayOfWeek day(String name) {
+  private static DayOfWeek parseDay(String name) {
     return DayOfWeek.of(DAYS.indexOf(name) + 1);
   }
 
@@ -48,12 +48,12 @@ public record MaintenanceWindow(DayOfWeek first, DayOfWeek last, LocalTime from,
 
   /// When the next of these windows opens; empty if one is open or there are none.
   static Optional<Instant> opensAt(List<MaintenanceWindow> windows, Instant now) {
-    List<Instant> openings = windows.stream().map(window -> window.opening(now)).sorted().toList();
+    List<Instant> openings = windows.stream().map(window -> window.currentOrNextOpening(now)).sorted().toList();
     return openings.stream().findFirst().filter(now::isBefore);
   }
 
   /// The opening of the window that is open now, or else of the next one.
-  private Instant opening(Instant now) {
+  private Instant currentOrNextOpening(Instant now) {
     LocalDate yesterday = LocalDate.ofInstant(now, ZoneOffset.UTC).minusDays(1);
     return IntStream.rangeClosed(0, DAYS_OF_A_WEEK + 1)
         .mapToObj(yesterday::plusDays)

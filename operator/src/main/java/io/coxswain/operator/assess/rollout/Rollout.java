@@ -19,7 +19,7 @@ public record Rollout(List<PodView> outdated) {
         new TemplateMark(
             PodRevision.of(view),
             view.statefulSet().map(set -> set.template().restartedAt()).orElse(""),
-            Encryption.wanted(view));
+            Encryption.nextPodTransport(view));
     return new Rollout(
         view.pods().values().stream().filter(pod -> !pod.template().equals(wanted)).toList());
   }

@@ -16,7 +16,7 @@ public final class SiteSkew {
         .flatMap(current -> findRemote(view, other -> widensSkew(current, target, other)))
         .map(remote ->
             "cannot update to %s while %s; update that site first, or set the version back to %s"
-                .formatted(WantedVersion.inImage(wanted), remote, wanted.current()));
+                .formatted(WantedVersion.imageVersion(wanted), remote, wanted.current()));
   }
 
   static boolean widensSkew(Release current, Release target, Release other) {
@@ -29,7 +29,7 @@ public final class SiteSkew {
   public static Optional<String> joinRefusal(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .filter(version -> version.current() == null)
-        .map(WantedVersion::inImage)
+        .map(WantedVersion::imageVersion)
         .flatMap(version ->
             findTooDistant(view, version)
                 .map(remote ->

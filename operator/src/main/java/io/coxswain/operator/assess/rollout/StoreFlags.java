@@ -22,7 +22,7 @@ public final class StoreFlags {
   private StoreFlags() {}
 
   /// The flags that the spec sets. A change of them restarts the members.
-  public static List<String> requested(StoreClusterSpec spec) {
+  public static List<String> fromSpec(StoreClusterSpec spec) {
     Optional<StoreSpec> store = Optional.ofNullable(spec.store());
     return Stream.of(
             store.map(StoreSpec::corruptionCheckInterval).map(CORRUPT_CHECK_TIME::concat),
@@ -39,11 +39,11 @@ public final class StoreFlags {
   /// The flags that the spec sets, plus those for which a StoreCluster's default differs from the
   /// member's built-in default.
   public static List<String> of(ClusterView view) {
-    List<String> flags = new ArrayList<>(requested(view.spec()));
-    if (release(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
+    List<String> flags = new ArrayList<>(fromSpec(view.spec()));
+    if (imageRelease(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
       flags.remove(NO_REDIRECT); // The member would exit on an unknown flag.
     }
-    flags.addAll(site(view));
+    flags.addAll(siteFlags(view));
     if (checksCorruptionByDefault(view)
         && flags.stream().noneMatch(flag -> flag.startsWith(CORRUPT_CHECK_TIME))) {
       flags.add(CORRUPT_CHECK_TIME + DEFAULT_CHECK_INTERVAL);
@@ -53,9 +53,9 @@ public final class StoreFlags {
 
   /// The flags for `spec.site`. The list is empty if a member would reject them, because its
   /// version does not support sites or because it accepts plaintext.
-  static List<String> site(ClusterView view) {
+  static List<String> siteFlags(ClusterView view) {
     SiteSpec site = view.spec().site();
-    if (site == null || Encryption.wanted(view).acceptsPlaintext() || lacksSites(view)) {
+    if (site == null || Encryption.nextPodTransport(view).acceptsPlaintext() || lacksSiteSupport(view)) {
       return List.of();
     }
     String role =
@@ -67,15 +67,15 @@ public final class StoreFlags {
     return List.of("--site=" + site.name(), "--site-role=" + role);
   }
 
-  private static boolean lacksSites(ClusterView view) {
-    return release(view)
+  private static boolean lacksSiteSupport(ClusterView view) {
+    return imageRelease(view)
         .filter(release -> release.lacksFeatureLevel(SiteRecord.FEATURE_LEVEL))
         .isPresent();
   }
 
-  private static Optional<Release> release(ClusterView view) {
+  private static Optional<Release> imageRelease(ClusterView view) {
     return Optional.ofNullable(view.status().version())
-        .map(WantedVersion::inImage)
+        .map(WantedVersion::imageVersion)
         .flatMap(Release::parse);
   }
 

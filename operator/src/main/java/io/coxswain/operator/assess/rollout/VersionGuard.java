@@ -19,26 +19,26 @@ public final class VersionGuard {
   private VersionGuard(ClusterView view, VersionStatus wanted, Release release) {
     this.view = view;
     this.wanted = wanted;
-    this.version = WantedVersion.inImage(wanted);
+    this.version = WantedVersion.imageVersion(wanted);
     this.release = release;
   }
 
   /// Why the update is refused; empty if it is allowed or the image's version is unknown.
-  public static Optional<String> refusal(ClusterView view, VersionStatus wanted) {
-    return Release.parse(WantedVersion.inImage(wanted))
+  public static Optional<String> refusalReason(ClusterView view, VersionStatus wanted) {
+    return Release.parse(WantedVersion.imageVersion(wanted))
         .flatMap(release ->
             new VersionGuard(view, wanted, release)
-                .refusal()
+                .refusalReason()
                 .or(() -> SiteSkew.updateRefusal(view, wanted, release)));
   }
 
-  private Optional<String> refusal() {
-    Optional<Integer> unsupported = FeatureLevels.inForce(view).filter(release::lacksFeatureLevel);
+  private Optional<String> refusalReason() {
+    Optional<Integer> unsupported = FeatureLevels.activeLevel(view).filter(release::lacksFeatureLevel);
     if (unsupported.isPresent()) {
       return unsupported.map(this::featureLevelRefusal);
     }
     // An image that was accepted stays accepted, unless the level is raised during its rollout.
-    if (WantedVersion.same(wanted, view.status().version())) {
+    if (WantedVersion.haveSameTargetAndImage(wanted, view.status().version())) {
       return Optional.empty();
     }
     return Release.parse(wanted.current())
@@ -65,16 +65,16 @@ public final class VersionGuard {
 
   private Optional<String> rollbackRefusal(Release current) {
     Optional<Integer> level =
-        FeatureLevels.inForce(view).filter(_ -> FeatureLevels.isCertain(view));
+        FeatureLevels.activeLevel(view).filter(_ -> FeatureLevels.isActiveLevelCertain(view));
     if (level.isEmpty()) {
       return Optional.of(
           "cannot downgrade from %s to %s while the feature level is unknown, because it may have been raised; set %s back to %s, or wait until the cluster has a leader"
-              .formatted(wanted.current(), version, field(), wanted.current()));
+              .formatted(wanted.current(), version, versionFieldPath(), wanted.current()));
     }
     if (level.flatMap(Release::oldestFor).filter(oldest -> !release.isBefore(oldest)).isEmpty()) {
       return Optional.of(
           "cannot downgrade from %s to %s because the older version may not be able to read the data; set %s back to %s, or restore a backup into a new cluster"
-              .formatted(wanted.current(), version, field(), wanted.current()));
+              .formatted(wanted.current(), version, versionFieldPath(), wanted.current()));
     }
     return release.canUpgradeTo(current)
         ? Optional.empty()
@@ -88,14 +88,14 @@ public final class VersionGuard {
         .formatted(
             version,
             level,
-            field(),
+            versionFieldPath(),
             Optional.ofNullable(wanted.current())
                 .filter(current -> Release.parse(current).filter(release::isBefore).isPresent())
                 .orElse("the newer version"));
   }
 
   /// The field that names the version.
-  private String field() {
+  private String versionFieldPath() {
     ImageSpec image = view.spec().image();
     return image != null && version.equals(image.tag()) ? "spec.image.tag" : "spec.version";
   }

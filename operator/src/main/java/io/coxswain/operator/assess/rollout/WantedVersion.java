@@ -36,7 +36,7 @@ public final class WantedVersion {
     return resolve(spec, present.current(), defaults(present));
   }
 
-  public static boolean same(VersionStatus one, @Nullable VersionStatus other) {
+  public static boolean haveSameTargetAndImage(VersionStatus one, @Nullable VersionStatus other) {
     return other != null
         && one.target().equals(other.target())
         && one.image().equals(other.image());
@@ -63,7 +63,7 @@ public final class WantedVersion {
   }
 
   /// The version in the image: its tag if that is a version. For a digest or another tag, the operator has to trust the target version.
-  public static String inImage(VersionStatus version) {
+  public static String imageVersion(VersionStatus version) {
     Matcher image = REPOSITORY_AND_TAG.matcher(version.image());
     return image.matches() && Release.parse(image.group(2)).isPresent()
         ? image.group(2)

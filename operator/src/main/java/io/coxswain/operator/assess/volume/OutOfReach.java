@@ -33,7 +33,7 @@ public final class OutOfReach {
       return Optional.of(
           new LostData.Loss("NODE_GONE", "has lost its volume because the volume's node is gone"));
     }
-    return excludes(view, place.get()) && view.isUnresponsiveFor(pod, WAIT)
+    return isExcludedBySpec(view, place.get()) && view.isUnresponsiveFor(pod, WAIT)
         ? Optional.of(
             new LostData.Loss(
                 "NODE_EXCLUDED",
@@ -42,7 +42,7 @@ public final class OutOfReach {
   }
 
   /// Whether `spec.pod` allows some nodes, but none that can attach the volume.
-  public static boolean excludes(ClusterView view, VolumePlace place) {
+  public static boolean isExcludedBySpec(ClusterView view, VolumePlace place) {
     List<NodeView> nodes = nodesWithAccess(view, place);
     return !nodes.isEmpty()
         && nodes.stream().noneMatch(node -> NodeRules.matches(view.spec().pod(), node))

@@ -14,7 +14,7 @@ public final class RecreatedVolumes {
 
   /// The UID of the PVC that holds the data of a pod's member, for `status.members[].volumeUid`. It changes only for a member that has
   /// not started yet or that responds from another PVC, such as one restored from a VolumeSnapshot.
-  public static Optional<String> dataUid(ClusterView view, String pod, String memberId) {
+  public static Optional<String> dataVolumeUid(ClusterView view, String pod, String memberId) {
     boolean responds =
         view.report(pod)
             .filter(report -> report.memberId().toString().equals(memberId))
@@ -23,7 +23,7 @@ public final class RecreatedVolumes {
         Optional.ofNullable(view.membersByPod().get(pod))
             .filter(member -> !member.hasStarted())
             .isPresent();
-    return recorded(view, pod)
+    return recordedMember(view, pod)
         .filter(member -> memberId.equals(member.memberId()) && !responds && !unstarted)
         .map(MemberStatus::volumeUid)
         .or(() -> currentVolume(view, pod).map(VolumeView::uid));
@@ -31,9 +31,9 @@ public final class RecreatedVolumes {
 
   /// Whether a pod's PVC was recreated and holds no data. The result is false if the member exited
   /// with an error other than missing data, because it may have found data on the PVC.
-  public static boolean isEmpty(ClusterView view, String pod) {
+  public static boolean isRecreatedAndEmpty(ClusterView view, String pod) {
     Optional<String> data =
-        recorded(view, pod).map(MemberStatus::memberId).flatMap(id -> dataUid(view, pod, id));
+        recordedMember(view, pod).map(MemberStatus::memberId).flatMap(id -> dataVolumeUid(view, pod, id));
     boolean recreated =
         currentVolume(view, pod)
             .filter(volume ->
@@ -45,7 +45,7 @@ public final class RecreatedVolumes {
             .isEmpty();
   }
 
-  private static Optional<MemberStatus> recorded(ClusterView view, String pod) {
+  private static Optional<MemberStatus> recordedMember(ClusterView view, String pod) {
     return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
         .filter(member -> member.name().equals(pod))
         .findFirst();

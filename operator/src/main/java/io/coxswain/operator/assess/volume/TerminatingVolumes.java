@@ -38,7 +38,7 @@ public final class TerminatingVolumes {
   }
 
   /// Whether a PVC was deleted so recently that its pod may be deleted next.
-  public static boolean isAnyRecent(ClusterView view) {
+  public static boolean wasAnyDeletedRecently(ClusterView view) {
     return all(view).stream()
         .flatMap(volume -> volume.deletedAt().stream())
         .anyMatch(deleted -> view.now().isBefore(deleted.plus(POD_MAY_FOLLOW)));
@@ -66,7 +66,7 @@ public final class TerminatingVolumes {
 
   /// The reason why an operation must not stop all members; empty if no member has needed data on a
   /// Terminating PVC.
-  public static Optional<String> obstacle(ClusterView view) {
+  public static Optional<String> reasonNotToStopAll(ClusterView view) {
     return all(view).stream()
         .filter(volume -> holdsNeededCopy(view, volume.pod()))
         .findFirst()
@@ -115,7 +115,7 @@ public final class TerminatingVolumes {
   private static int healthyInOtherSites(ClusterView view) {
     return view.site()
         .flatMap(_ -> Health.of(view))
-        .map(health -> health.healthyElsewhere(view))
+        .map(health -> health.healthyNonLocalCount(view))
         .orElse(0);
   }
 

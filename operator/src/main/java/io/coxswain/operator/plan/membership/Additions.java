@@ -35,19 +35,19 @@ final class Additions {
   private Additions() {}
 
   /// The next step in adding a pod's member; empty while another learner exists.
-  static Optional<Decision> next(Situation situation, String pod) {
+  static Optional<Decision> planNextStep(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
     if (situation.learner().isPresent()) {
       return Optional.empty();
     }
-    if (TerminatingVolumes.isAnyRecent(view)) {
+    if (TerminatingVolumes.wasAnyDeletedRecently(view)) {
       return Optional.of(
-          ScaleByOne.hold("a PVC was just deleted; %s is added in a few seconds".formatted(pod)));
+          ScaleByOne.waitDecision("a PVC was just deleted; %s is added in a few seconds".formatted(pod)));
     }
     if (!health.allVotersHealthy() || !view.votersHealthyFor(HEALTHY_FOR)) {
       return Optional.of(
-          ScaleByOne.hold(
+          ScaleByOne.waitDecision(
               health.allVotersHealthy()
                   ? "%s is added when all voters have been healthy for 5 s".formatted(pod)
                   : "%s is added when all voters are healthy; unhealthy: %s"
@@ -58,16 +58,16 @@ final class Additions {
             .or(() -> retryAfterFailure(view, pod))
             .orElseGet(() ->
                 Joins.of(view, pod).isPresent()
-                    ? renewTransport(view, pod)
+                    ? recreatePodWithOutdatedTls(view, pod)
                         .or(() -> endCrashLoop(view, pod))
                         .orElseGet(() -> addLearner(view, pod))
-                    : ScaleByOne.begin(
+                    : ScaleByOne.beginOperation(
                         Operations.begin(view, OperationStatus.Type.ADD_MEMBER, pod, null),
                         Reason.SCALING_OUT)));
   }
 
   private static Decision addLearner(ClusterView view, String pod) {
-    return ScaleByOne.act(
+    return ScaleByOne.stepDecision(
         new Step.AddLearner(pod, ScaleByOne.membershipIndex(view)),
         Reason.SCALING_OUT,
         "adding %s as a learner".formatted(pod));
@@ -75,13 +75,13 @@ final class Additions {
 
   /// Recreates a pod whose TLS settings are outdated before its member is added. The peer URLs may
   /// have changed scheme since the pod was created, and the member could then not connect to them.
-  private static Optional<Decision> renewTransport(ClusterView view, String pod) {
-    Optional<Transport> current = Encryption.template(view);
+  private static Optional<Decision> recreatePodWithOutdatedTls(ClusterView view, String pod) {
+    Optional<Transport> current = Encryption.templateTransport(view);
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.deleting())
         .filter(found -> current.filter(now -> now != found.template().transport()).isPresent())
         .map(found ->
-            ScaleByOne.act(
+            ScaleByOne.stepDecision(
                 new Step.DeletePod(found),
                 Reason.SCALING_OUT,
                 "recreating pod %s so that it joins with the current TLS settings".formatted(pod)));
@@ -96,7 +96,7 @@ final class Additions {
         .map(Step.DeletePod::new)
         .filter(step -> Refusals.lastReason(view, step).isEmpty())
         .map(step ->
-            ScaleByOne.act(
+            ScaleByOne.stepDecision(
                 step,
                 Reason.SCALING_OUT,
                 "recreating pod %s so that it joins without a restart back-off".formatted(pod)));
@@ -112,7 +112,7 @@ final class Additions {
                     "%s did not join in time (failed attempts: %d): %s; the next attempt is at %s"
                         .formatted(pod, failed.count(), failed.why(), failed.retryAt()),
                     PAUSE_RECHECK)
-                : ScaleByOne.begin(
+                : ScaleByOne.beginOperation(
                     Joins.nextAttempt(view, join.orElseThrow()), Reason.SCALING_OUT));
   }
 
@@ -127,10 +127,10 @@ final class Additions {
     if (leftover.deleting()) {
       // A deleted PVC stays Terminating until its pod, which has no member, is gone.
       return Optional.of(
-          FreshVolume.next(view, leftover, Reason.SCALING_OUT, "its member was removed"));
+          FreshVolume.planNextStep(view, leftover, Reason.SCALING_OUT, "its member was removed"));
     }
     if (leftover.foreign()) {
-      return Optional.of(Adoption.nameTaken(view, leftover));
+      return Optional.of(Adoption.blockedByForeignPvc(view, leftover));
     }
     if (!view.owns(leftover)) {
       return Optional.of(

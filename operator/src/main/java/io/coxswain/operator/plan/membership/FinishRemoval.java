@@ -84,7 +84,7 @@ public final class FinishRemoval implements Rule {
           case ADD_MEMBER -> Reason.DEADLINE_EXCEEDED;
           case REMOVE_MEMBER -> Reason.SCALING_IN;
         };
-    return FreshVolume.next(view, volume, reason, deletionMessage(volume));
+    return FreshVolume.planNextStep(view, volume, reason, deletionMessage(volume));
   }
 
   private static Decision delete(VolumeView volume) {

@@ -25,15 +25,15 @@ public final class RecoverQuorum implements Rule {
     ClusterView view = situation.view();
     return view.confirmedLeader().isPresent()
         ? Optional.empty()
-        : view.status().openRecovery().map(recovery -> next(view, recovery));
+        : view.status().openRecovery().map(recovery -> planNextStep(view, recovery));
   }
 
-  private static Decision next(ClusterView view, RecoveryStatus recovery) {
+  private static Decision planNextStep(ClusterView view, RecoveryStatus recovery) {
     String survivor = recovery.survivor();
     Optional<StatefulSetView> outdatedSet =
         view.statefulSet().filter(set -> !set.supportsRecovery());
     if (outdatedSet.isPresent()) {
-      return act(
+      return stepDecision(
           new Step.UpdateTemplate(outdatedSet.get()),
           "updating the pod template for the quorum recovery");
     }
@@ -44,7 +44,7 @@ public final class RecoverQuorum implements Rule {
             .filter(pod -> pod.uid().equals(others.get(pod.name())))
             .findFirst();
     if (other.isPresent()) {
-      return act(
+      return stepDecision(
           new Step.DeletePod(other.get()),
           "stopping %s so that it cannot serve next to the survivor %s"
               .formatted(other.get().name(), survivor));
@@ -52,7 +52,7 @@ public final class RecoverQuorum implements Rule {
     return Optional.ofNullable(view.pods().get(survivor))
         .filter(pod -> view.survivorReportBefore(recovery).isPresent() && !pod.deleting())
         .map(pod ->
-            act(new Step.DeletePod(pod), survivor + " is restarting as a one-member cluster"))
+            stepDecision(new Step.DeletePod(pod), survivor + " is restarting as a one-member cluster"))
         .orElseGet(() ->
             new Decision.Wait(
                 Reason.RECOVERING_QUORUM,
@@ -60,7 +60,7 @@ public final class RecoverQuorum implements Rule {
                 RECHECK));
   }
 
-  private static Decision act(Step step, String message) {
+  private static Decision stepDecision(Step step, String message) {
     return new Decision.Act(step, Reason.RECOVERING_QUORUM, message);
   }
 }

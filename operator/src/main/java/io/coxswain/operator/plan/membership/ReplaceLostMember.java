@@ -43,7 +43,7 @@ public final class ReplaceLostMember implements Rule {
         ? situation.members().entrySet().stream()
             .filter(member -> isLost(situation, member))
             .findFirst()
-            .map(member -> begin(situation, member.getKey(), member.getValue()))
+            .map(member -> beginReplacement(situation, member.getKey(), member.getValue()))
         : Optional.empty();
   }
 
@@ -64,26 +64,26 @@ public final class ReplaceLostMember implements Rule {
         && LostData.of(situation.view(), member.getKey()).isPresent();
   }
 
-  private static Decision begin(Situation situation, String pod, MemberReport.Listed member) {
+  private static Decision beginReplacement(Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     String lost = pod + " " + LostData.of(view, pod).orElseThrow().description();
     Optional<Instant> pause =
         Replacements.pausedUntil(view, situation.settings().replacementPause());
     if (pause.isPresent()) {
-      return hold(
+      return waitDecision(
           "%s shortly after another member was replaced, so its replacement is delayed until %s; find out what is damaging the volumes"
               .formatted(lost, Operations.timestamp(pause.get())));
     }
     return mayRemove(situation)
-        ? act(
+        ? stepDecision(
             new Step.BeginOperation(
                 Operations.begin(
                     view,
                     OperationStatus.Type.REPLACE_MEMBER,
                     pod,
-                    Removals.withVolume(view, pod, member.memberId()))),
+                    Removals.leavingWithVolume(view, pod, member.memberId()))),
             lost + (situation.isWanted(pod) ? "; replacing it with a new member" : "; removing it"))
-        : hold(lost + quorumWaitMessage(situation));
+        : waitDecision(lost + quorumWaitMessage(situation));
   }
 
   private static Optional<Decision> continueReplacement(
@@ -98,11 +98,11 @@ public final class ReplaceLostMember implements Rule {
     }
     return Optional.of(
         mayRemove(situation)
-            ? act(
+            ? stepDecision(
                 new Step.RemoveMember(
                     pod, member.get().memberId(), view.membership().orElseThrow().index()),
                 "removing %s, which has lost its data, from the member list".formatted(pod))
-            : hold("%s has lost its data".formatted(pod) + quorumWaitMessage(situation)));
+            : waitDecision("%s has lost its data".formatted(pod) + quorumWaitMessage(situation)));
   }
 
   private static boolean mayRemove(Situation situation) {
@@ -115,11 +115,11 @@ public final class ReplaceLostMember implements Rule {
         + String.join(", ", situation.health().orElseThrow().unhealthyPods(situation.view()));
   }
 
-  private static Decision act(Step step, String message) {
+  private static Decision stepDecision(Step step, String message) {
     return new Decision.Act(step, Reason.REPLACING, message);
   }
 
-  private static Decision hold(String message) {
+  private static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.REPLACING, message, RECHECK);
   }
 }

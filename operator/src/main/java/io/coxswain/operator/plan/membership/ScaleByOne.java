@@ -40,7 +40,7 @@ public final class ScaleByOne implements Rule {
               && LastKnownList.replicasNeeded(view) == wanted
           ? Optional.empty()
           : Optional.of(
-              hold("membership changes are on hold because the cluster has no confirmed leader"));
+              waitDecision("membership changes are on hold because the cluster has no confirmed leader"));
     }
     Optional<String> missing =
         view.names().pods(wanted).stream()
@@ -50,12 +50,12 @@ public final class ScaleByOne implements Rule {
       return Optional.empty();
     }
     if (list.get().changing()) {
-      return Optional.of(hold("waiting for a membership change to complete"));
+      return Optional.of(waitDecision("waiting for a membership change to complete"));
     }
     // A new operation would overwrite the removal in the status, and its PVC would never be
     // deleted.
     if (Removals.awaitingCleanup(view).isPresent()) {
-      return Optional.of(hold("waiting for the pod and PVC of a removed member to be deleted"));
+      return Optional.of(waitDecision("waiting for the pod and PVC of a removed member to be deleted"));
     }
     // A surplus learner never becomes ready, so joins, restarts and migrations would all wait for
     // it.
@@ -65,9 +65,9 @@ public final class ScaleByOne implements Rule {
       return Optional.of(scaleIn(situation, surplusLearner.get()));
     }
     return missing.isPresent()
-        ? SiteScaling.beforeAdding(situation, missing.get())
-            .or(() -> Additions.next(situation, missing.get()))
-        : SiteScaling.beforeRemoving(view)
+        ? SiteScaling.checkBeforeAdding(situation, missing.get())
+            .or(() -> Additions.planNextStep(situation, missing.get()))
+        : SiteScaling.checkBeforeRemoving(view)
             .or(() ->
                 Optional.of(
                     scaleIn(
@@ -89,46 +89,46 @@ public final class ScaleByOne implements Rule {
                 ? QuorumMath.mayRemoveHealthy(voters, healthy)
                 : QuorumMath.mayRemoveDead(voters, healthy);
     if (!allowed) {
-      return hold(
+      return waitDecision(
           "%s is removed when the other members form a quorum; unhealthy: %s"
               .formatted(pod, String.join(", ", health.unhealthyPods(view))));
     }
     Optional<String> brokenLink = StabilityGate.checkLinksForRemoval(situation, id);
     if (brokenLink.isPresent()) {
-      return hold(brokenLink.get());
+      return waitDecision(brokenLink.get());
     }
     Leaving leaving =
         view.spec().storage().keepsRemoved()
             ? new Leaving(id.toString(), null)
-            : Removals.withVolume(view, pod, id);
+            : Removals.leavingWithVolume(view, pod, id);
     OperationStatus intent =
         Operations.begin(view, OperationStatus.Type.REMOVE_MEMBER, pod, leaving);
     if (!Removals.isRecorded(view, intent)) {
-      return begin(intent, Reason.SCALING_IN);
+      return beginOperation(intent, Reason.SCALING_IN);
     }
     boolean leads = view.confirmedLeader().orElseThrow().report().memberId().equals(id);
     return leads
-        ? LeaderTransfer.from(situation, id, Reason.SCALING_IN, "it is removed")
-        : act(
+        ? LeaderTransfer.planAwayFrom(situation, id, Reason.SCALING_IN, "it is removed")
+        : stepDecision(
             new Step.RemoveMember(pod, id, membershipIndex(view)),
             Reason.SCALING_IN,
             "removing %s from the member list".formatted(pod));
   }
 
-  static Decision begin(OperationStatus operation, Reason reason) {
+  static Decision beginOperation(OperationStatus operation, Reason reason) {
     String doing = operation.type() == OperationStatus.Type.ADD_MEMBER ? "adding " : "removing ";
-    return act(new Step.BeginOperation(operation), reason, doing + operation.member());
+    return stepDecision(new Step.BeginOperation(operation), reason, doing + operation.member());
   }
 
   static long membershipIndex(ClusterView view) {
     return view.membership().orElseThrow().index();
   }
 
-  static Decision act(Step step, Reason reason, String message) {
+  static Decision stepDecision(Step step, Reason reason, String message) {
     return new Decision.Act(step, reason, message);
   }
 
-  static Decision hold(String message) {
+  static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.WAITING_FOR_HEALTH, message, RECHECK);
   }
 }

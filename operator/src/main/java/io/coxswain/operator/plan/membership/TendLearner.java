@@ -44,7 +44,7 @@ public final class TendLearner implements Rule {
     if (hasStayedCaughtUp(situation.view(), member, CAUGHT_UP_FOR_MILLIS)) {
       return Optional.of(
           UnreachableLearner.describe(situation.view())
-              .map(why -> awaitRoute(situation, pod, member, why))
+              .map(why -> awaitReachability(situation, pod, member, why))
               .orElseGet(() -> promote(situation, pod, member)));
     }
     // An active learner is kept however long it takes, because a replacement would start from
@@ -79,7 +79,7 @@ public final class TendLearner implements Rule {
   /// Waits for a caught-up learner to become reachable, and removes it after the join deadline. The
   /// deadline counts from when it caught up, so that a brief failure does not discard a long
   /// transfer.
-  private static Decision awaitRoute(
+  private static Decision awaitReachability(
       Situation situation, String pod, MemberReport.Listed member, String why) {
     long deadline = situation.settings().joinDeadline().toMillis();
     return removeIfOverdue(situation, pod, member)

@@ -15,25 +15,25 @@ public final class NewerFormatGuard {
 
   /// The decision that replaces the step; empty if the step may run.
   public static Optional<Decision> check(ClusterView view, Decision.Act act) {
-    return discarded(view, act.step())
+    return podDiscardedBy(view, act.step())
         .map(pod -> view.pods().get(pod))
         .filter(NewerFormat::isReported)
         .flatMap(_ -> NewerFormat.describe(view))
         .map(remedy -> new Decision.Blocked(Reason.FORMAT_TOO_NEW, remedy));
   }
 
-  private static Optional<String> discarded(ClusterView view, Step step) {
+  private static Optional<String> podDiscardedBy(ClusterView view, Step step) {
     OperationStatus running = view.status().operation();
     return switch (step) {
       case Step.BeginOperation(OperationStatus operation) when operation.leaving() != null ->
-          unlessRequested(operation.member(), operation);
-      case Step.RemoveMember removal -> unlessRequested(removal.pod(), running);
-      case Step.DeleteVolume deletion -> unlessRequested(deletion.volume().pod(), running);
+          podUnlessReplacementRequested(operation.member(), operation);
+      case Step.RemoveMember removal -> podUnlessReplacementRequested(removal.pod(), running);
+      case Step.DeleteVolume deletion -> podUnlessReplacementRequested(deletion.volume().pod(), running);
       default -> Optional.empty();
     };
   }
 
-  private static Optional<String> unlessRequested(String pod, @Nullable OperationStatus operation) {
+  private static Optional<String> podUnlessReplacementRequested(String pod, @Nullable OperationStatus operation) {
     boolean requested =
         operation != null
             && operation.type() == OperationStatus.Type.REPLACE_ON_REQUEST

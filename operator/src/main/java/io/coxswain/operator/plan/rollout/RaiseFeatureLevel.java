@@ -16,7 +16,7 @@ public final class RaiseFeatureLevel implements Rule {
   public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
     return FeatureLevelSoak.dueLevel(view)
-        .filter(_ -> FeatureLevelSoak.isAnnounced(view))
+        .filter(_ -> FeatureLevelSoak.isRaiseRecorded(view))
         .map(level ->
             new Decision.Act(
                 new Step.RaiseFeatureLevel(level),

@@ -44,13 +44,13 @@ public final class RollByOne implements Rule {
       return Optional.empty();
     }
     VersionStatus wanted = WantedVersion.of(view.spec(), present);
-    Optional<String> refusal = VersionGuard.refusal(view, wanted);
+    Optional<String> refusal = VersionGuard.refusalReason(view, wanted);
     if (refusal.isPresent()) {
       return Optional.of(new Decision.Blocked(Reason.VERSION_REFUSED, refusal.get()));
     }
-    if (!WantedVersion.same(wanted, present)) {
+    if (!WantedVersion.haveSameTargetAndImage(wanted, present)) {
       return Optional.of(
-          Restarts.act(new Step.SetVersion(wanted), "updating all members to " + wanted.image()));
+          Restarts.stepDecision(new Step.SetVersion(wanted), "updating all members to " + wanted.image()));
     }
     return updateTemplate(view).or(() -> restartOutdatedPods(situation));
   }
@@ -59,12 +59,12 @@ public final class RollByOne implements Rule {
     StatefulSetView set = view.statefulSet().orElseThrow();
     if (!set.template().revision().equals(PodRevision.of(view))) {
       return Optional.of(
-          Restarts.act(
+          Restarts.stepDecision(
               new Step.UpdateTemplate(set), "the spec changed: starting a rolling restart"));
     }
     return set.edited()
         ? Optional.of(
-            Restarts.act(
+            Restarts.stepDecision(
                 new Step.UpdateTemplate(set),
                 "reverting a manual change to the image or resources of StatefulSet %s; change spec.version, spec.image or spec.pod of the StoreCluster instead"
                     .formatted(view.names().statefulSet())))
@@ -90,7 +90,7 @@ public final class RollByOne implements Rule {
     }
     Optional<PodView> failing = failingUpdatedPod(view, rollout);
     if (failing.isPresent()) {
-      return failing.map(pod -> Restarts.hold(failureMessage(view, pod)));
+      return failing.map(pod -> Restarts.waitDecision(failureMessage(view, pod)));
     }
     // Prefer a pod whose PVC is not Terminating. Recreating it may restore the quorum, which is
     // needed to migrate the data off a Terminating PVC.
@@ -100,12 +100,12 @@ public final class RollByOne implements Rule {
             .min(Comparator.comparing(pod -> TerminatingVolumes.holdsNeededCopy(view, pod.name())));
     return Optional.of(
         idle.<Decision>map(pod ->
-                Restarts.act(
+                Restarts.stepDecision(
                     new Step.DeletePod(pod),
                     "%s is not running; recreating its pod with the new spec"
                         .formatted(pod.name())))
-            .or(() -> Restarts.obstacle(situation).map(Restarts::hold))
-            .orElseGet(() -> Restarts.next(situation, members, "with the changed spec")));
+            .or(() -> Restarts.reasonToWait(situation).map(Restarts::waitDecision))
+            .orElseGet(() -> Restarts.planNextStep(situation, members, "with the changed spec")));
   }
 
   private static String onDeleteMessage(ClusterView view, List<PodView> outdated) {

@@ -24,7 +24,7 @@ public final class Adoption {
   private Adoption() {}
 
   /// The next decision about such PVCs, before any member starts; empty if there are none.
-  public static Optional<Decision> next(ClusterView view) {
+  public static Optional<Decision> planNextStep(ClusterView view) {
     return checkForeignVolumes(view).or(() -> checkTlsKept(view)).or(() -> adopt(view));
   }
 
@@ -41,12 +41,12 @@ public final class Adoption {
     return view.volumes().values().stream()
         .filter(volume -> volume.foreign() && view.names().pods(needed).contains(volume.pod()))
         .findFirst()
-        .map(volume -> nameTaken(view, volume));
+        .map(volume -> blockedByForeignPvc(view, volume));
   }
 
   /// Returns a blocked decision for another program's PVC. The message must not suggest deleting
   /// that PVC.
-  public static Decision nameTaken(ClusterView view, VolumeView volume) {
+  public static Decision blockedByForeignPvc(ClusterView view, VolumeView volume) {
     return new Decision.Blocked(
         Reason.NAME_TAKEN,
         "%s needs the PVC name %s, but that PVC lacks the label %s and may hold another program's data; the operator leaves it alone. Use another cluster name or namespace. If you created the PVC for this cluster, run: kubectl -n %s label pvc %s %s=%s"
@@ -64,14 +64,14 @@ public final class Adoption {
   /// plaintext, and could not reach each other.
   private static Optional<Decision> checkTlsKept(ClusterView view) {
     boolean stopped = !view.bootstrapped() && view.pods().isEmpty() && view.statefulSet().isEmpty();
-    return Encryption.recorded(view)
+    return Encryption.recordedTransport(view)
         .filter(before ->
             before.acceptsTls()
                 && view.spec().tls() == null
                 && stopped
                 && view.spec().storage().adopts())
         .map(_ ->
-            blocked(
+            blockedDecision(
                 "the PVCs hold the data of a cluster with TLS, and spec.tls is not set; delete this"
                     + " StoreCluster and apply it again with spec.tls"));
   }
@@ -100,10 +100,10 @@ public final class Adoption {
     }
     boolean empty = left.stream().noneMatch(VolumeView::mayHoldData);
     if (!empty && !view.spec().storage().adopts()) {
-      return Optional.of(blocked(adoptOrDiscardMessage(view, left)));
+      return Optional.of(blockedDecision(adoptOrDiscardMessage(view, left)));
     }
     if (clusterIdCount(view) > 1) {
-      return Optional.of(blocked(mixedClustersMessage(view)));
+      return Optional.of(blockedDecision(mixedClustersMessage(view)));
     }
     return Optional.of(
         new Decision.Act(
@@ -117,7 +117,7 @@ public final class Adoption {
   private static String lostSecretsWarning(ClusterView view) {
     boolean lost =
         view.spec().tls() != null
-            && Encryption.recorded(view).filter(before -> !before.acceptsTls()).isEmpty()
+            && Encryption.recordedTransport(view).filter(before -> !before.acceptsTls()).isEmpty()
             && view.secrets().isEmpty()
             && view.unreadable().isEmpty();
     return lost
@@ -139,18 +139,18 @@ public final class Adoption {
         .count();
   }
 
-  private static Decision blocked(String message) {
+  private static Decision blockedDecision(String message) {
     return new Decision.Blocked(Reason.FOREIGN_VOLUME, message);
   }
 
   private static String adoptOrDiscardMessage(ClusterView view, List<VolumeView> left) {
     String names = left.stream().map(VolumeView::name).collect(Collectors.joining(" "));
     return "an earlier StoreCluster with the same name left data in the PVCs %s%s. To start from that data, run: %s. To discard it, run: kubectl -n %s delete pvc %s"
-        .formatted(names, lostSecretsWarning(view), command(view), view.names().namespace(), names);
+        .formatted(names, lostSecretsWarning(view), kubectlAdoptCommand(view), view.names().namespace(), names);
   }
 
   /// The command that adopts the objects of an earlier StoreCluster.
-  public static String command(ClusterView view) {
+  public static String kubectlAdoptCommand(ClusterView view) {
     return "kubectl -n %s patch stc %s --type=merge --patch='{\"spec\":{\"storage\":{\"adoptExisting\":true}}}'"
         .formatted(view.names().namespace(), view.names().name());
   }

@@ -33,8 +33,8 @@ public final class GrowVolumes implements Rule {
         volumesNotMigrating(situation)
             .filter(volume -> Expansions.isPending(view, volume))
             .toList();
-    return request(situation, pending)
-        .or(() -> restart(situation, pending))
+    return requestExpansion(situation, pending)
+        .or(() -> restartToExpandFileSystem(situation, pending))
         .or(() ->
             pending.stream()
                 .findFirst()
@@ -46,19 +46,19 @@ public final class GrowVolumes implements Rule {
   }
 
   /// The member PVCs that request less than `spec.storage.size` and are not being migrated.
-  public static Stream<VolumeView> tooSmall(Situation situation) {
+  public static Stream<VolumeView> volumesToExpand(Situation situation) {
     long wanted = WantedSpace.volumeBytes(situation.view());
     return volumesNotMigrating(situation).filter(volume -> volume.requestedBytes() < wanted);
   }
 
   /// Requests the next expansion. A pending expansion without a request time, which an older
   /// operator did not record, is requested again to start its timeout.
-  private static Optional<Decision> request(Situation situation, List<VolumeView> pending) {
+  private static Optional<Decision> requestExpansion(Situation situation, List<VolumeView> pending) {
     ClusterView view = situation.view();
     String size = view.spec().storage().size();
     return Stream.concat(
             pending.stream().filter(volume -> volume.expansion().requestedAt().isEmpty()),
-            awaitsFirstExpansion(situation) ? Stream.empty() : tooSmall(situation))
+            awaitsFirstExpansion(situation) ? Stream.empty() : volumesToExpand(situation))
         .map(volume -> new Step.GrowVolume(volume, size))
         .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
         .map(step ->
@@ -74,7 +74,7 @@ public final class GrowVolumes implements Rule {
         && memberVolumes(situation).noneMatch(volume -> Expansions.isGranted(view, volume));
   }
 
-  private static Optional<Decision> restart(Situation situation, List<VolumeView> pending) {
+  private static Optional<Decision> restartToExpandFileSystem(Situation situation, List<VolumeView> pending) {
     ClusterView view = situation.view();
     List<PodView> pods =
         pending.stream()
@@ -103,13 +103,13 @@ public final class GrowVolumes implements Rule {
                     "%s is not running; recreating its pod to expand its file system"
                         .formatted(pod.name())))
             .or(() ->
-                Restarts.obstacle(situation)
+                Restarts.reasonToWait(situation)
                     .map(why ->
                         new Decision.Wait(
                             Reason.RESIZING,
                             "a file system grows only when its pod restarts; " + why,
                             RECHECK)))
-            .orElseGet(() -> Restarts.next(situation, pods, "to expand its file system")));
+            .orElseGet(() -> Restarts.planNextStep(situation, pods, "to expand its file system")));
   }
 
   private static Stream<VolumeView> volumesNotMigrating(Situation situation) {

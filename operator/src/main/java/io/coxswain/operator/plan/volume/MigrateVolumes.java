@@ -41,7 +41,7 @@ public final class MigrateVolumes implements Rule {
     if (view.statefulSet().isEmpty() || !settled || situation.health().isEmpty()) {
       return Optional.empty();
     }
-    if (WantedSpace.isTooSmall(view)) {
+    if (WantedSpace.isSpecSizeTooSmall(view)) {
       return Optional.of(
           new Decision.Blocked(
               Reason.VOLUME_TOO_SMALL,
@@ -50,20 +50,20 @@ public final class MigrateVolumes implements Rule {
     }
     StatefulSetView set = view.statefulSet().get();
     if (set.deleting()) {
-      return Optional.of(hold("recreating the StatefulSet; its pods keep running"));
+      return Optional.of(waitDecision("recreating the StatefulSet; its pods keep running"));
     }
-    return VolumeMigration.isOutdated(view, set)
+    return VolumeMigration.hasOutdatedPvcTemplate(view, set)
         // A PVC that is not ours would block the creation of the next StatefulSet.
-        ? Adoption.next(view).or(() -> Optional.of(recreateStatefulSet(situation, set)))
+        ? Adoption.planNextStep(view).or(() -> Optional.of(recreateStatefulSet(situation, set)))
         : recreateUnboundVolume(view, set).or(() -> migrateNext(situation));
   }
 
   private static Decision recreateStatefulSet(Situation situation, StatefulSetView set) {
     return situation.health().orElseThrow().allVotersHealthy()
-        ? act(
+        ? stepDecision(
             new Step.OrphanPods(set),
             "spec.storage changed: recreating the StatefulSet while its pods keep running")
-        : hold("the StatefulSet is recreated for the new spec.storage when all voters are healthy");
+        : waitDecision("the StatefulSet is recreated for the new spec.storage when all voters are healthy");
   }
 
   /// Recreates a PVC that was never bound, for example because its storage class does not exist,
@@ -74,7 +74,7 @@ public final class MigrateVolumes implements Rule {
         .filter(volume -> !volume.madeFrom().equals(set.volumesFrom()))
         .findFirst()
         .map(volume ->
-            FreshVolume.next(
+            FreshVolume.planNextStep(
                 view,
                 volume,
                 Reason.MIGRATING_VOLUMES,
@@ -108,9 +108,9 @@ public final class MigrateVolumes implements Rule {
     String what = "the next volume is migrated";
     return Optional.of(
         (urgent.isEmpty()
-                ? StabilityGate.of(situation, what)
-                : StabilityGate.forRepair(situation, what))
-            .map(MigrateVolumes::hold)
+                ? StabilityGate.checkForDisruption(situation, what)
+                : StabilityGate.checkForRepair(situation, what))
+            .map(MigrateVolumes::waitDecision)
             .orElseGet(() -> removeNext(situation, pods)));
   }
 
@@ -128,30 +128,30 @@ public final class MigrateVolumes implements Rule {
     Health health = situation.health().orElseThrow();
     if (member == null
         || !QuorumMath.mayRemoveHealthy(health.voterCount(), health.healthyCount())) {
-      return hold(
+      return waitDecision(
           "the volume of %s is migrated when the other members form a quorum without it"
               .formatted(pod));
     }
     Optional<String> brokenLink = StabilityGate.checkLinksForRemoval(situation, member.memberId());
     if (brokenLink.isPresent()) {
-      return hold(brokenLink.get());
+      return waitDecision(brokenLink.get());
     }
-    return Removals.next(
+    return Removals.planNextStep(
         situation,
         Operations.begin(
             view,
             OperationStatus.Type.MIGRATE_VOLUME,
             pod,
-            Removals.withVolume(view, pod, member.memberId())),
+            Removals.leavingWithVolume(view, pod, member.memberId())),
         Reason.MIGRATING_VOLUMES,
         "it will rejoin with a new volume");
   }
 
-  private static Decision act(Step step, String message) {
+  private static Decision stepDecision(Step step, String message) {
     return new Decision.Act(step, Reason.MIGRATING_VOLUMES, message);
   }
 
-  private static Decision hold(String message) {
+  private static Decision waitDecision(String message) {
     return new Decision.Wait(Reason.MIGRATING_VOLUMES, message, RECHECK);
   }
 }

@@ -21,7 +21,7 @@ public final class RenewClaimTemplate implements Rule {
     return view.statefulSet()
         .filter(set -> !set.deleting() && isTooSmall(view, set))
         // A PVC that is not ours would block the creation of the next StatefulSet.
-        .filter(_ -> settled && Adoption.next(view).isEmpty())
+        .filter(_ -> settled && Adoption.planNextStep(view).isEmpty())
         .map(set ->
             new Decision.Act(
                 new Step.OrphanPods(set),

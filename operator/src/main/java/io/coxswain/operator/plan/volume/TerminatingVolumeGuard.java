@@ -31,20 +31,20 @@ public final class TerminatingVolumeGuard {
     return stoppedPods(view, act.step()).stream()
         .filter(pod -> TerminatingVolumes.holdsNeededCopy(view, pod))
         .findFirst()
-        .map(pod -> hold(view, act, pod));
+        .map(pod -> waitOrBlock(view, act, pod));
   }
 
   private static List<String> stoppedPods(ClusterView view, Step step) {
     return switch (step) {
       case Step.EvictPod(PodView pod) -> List.of(pod.name());
       case Step.DeletePod(PodView pod) -> List.of(pod.name());
-      case Step.ResizeStatefulSet resize -> podsFrom(view, resize.replicas());
-      case Step.DeleteStatefulSet _ -> podsFrom(view, 0);
+      case Step.ResizeStatefulSet resize -> podsFromOrdinal(view, resize.replicas());
+      case Step.DeleteStatefulSet _ -> podsFromOrdinal(view, 0);
       default -> List.of();
     };
   }
 
-  private static List<String> podsFrom(ClusterView view, int ordinal) {
+  private static List<String> podsFromOrdinal(ClusterView view, int ordinal) {
     return view.pods().keySet().stream()
         .filter(pod -> view.names().ordinal(pod).orElseThrow() >= ordinal)
         .toList();
@@ -52,7 +52,7 @@ public final class TerminatingVolumeGuard {
 
   /// Returns a wait if a volume migration will make the step safe. Returns a blocked decision
   /// during hibernation, a restore or quorum loss, when no migration can run.
-  private static Decision hold(ClusterView view, Decision.Act act, String pod) {
+  private static Decision waitOrBlock(ClusterView view, Decision.Act act, String pod) {
     String danger = TerminatingVolumes.describeDataLoss(view, pod);
     if (view.spec().hibernates()) {
       return new Decision.Blocked(

@@ -12,7 +12,7 @@ class ClientDrainTest {
   private final ModelCluster cluster = ModelCluster.atRest(3);
 
   private List<String> drained() {
-    return ClientDrain.pods(ModelViews.of(cluster)).stream().map(PodView::name).toList();
+    return ClientDrain.podsToDrain(ModelViews.of(cluster)).stream().map(PodView::name).toList();
   }
 
   @Test

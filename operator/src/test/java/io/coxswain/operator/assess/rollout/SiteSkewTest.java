@@ -52,8 +52,8 @@ class SiteSkewTest {
             .image("store:0.5.0")
             .build();
 
-    assertThat(VersionGuard.refusal(view.withSites(SitesView.NONE), update)).isEmpty();
-    assertThat(VersionGuard.refusal(view, update).orElseThrow())
+    assertThat(VersionGuard.refusalReason(view.withSites(SitesView.NONE), update)).isEmpty();
+    assertThat(VersionGuard.refusalReason(view, update).orElseThrow())
         .startsWith("cannot update to 0.5.0 while config-0 in another site runs 0.1.0");
   }
 

@@ -102,7 +102,7 @@ class FailedJoinsTest {
   }
 
   private void pass() {
-    reasons.add(world.pass().why());
+    reasons.add(world.pass().conditionReason());
     world.breathe();
   }
 }

@@ -28,7 +28,7 @@ class RecoveredQuorumTest {
     cluster.require("config-0").up = true;
     world.run(3);
     assertThat(cluster.setReplicas).as("when it answers").isEqualTo(Optional.of(1));
-    assertThat(world.decide().why()).isEqualTo(Reason.CLUSTER_CHANGED);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.CLUSTER_CHANGED);
   }
 
   @Test
@@ -78,7 +78,7 @@ class RecoveredQuorumTest {
         .as("the old cluster's data")
         .filteredOn(volume -> volume.clusterId().equals(Optional.of("c0")))
         .hasSize(2);
-    assertThat(world.decide().why()).isEqualTo(Reason.VOLUME_KEPT);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.VOLUME_KEPT);
     assertThat(world.settle()).isTrue();
     assertThat(cluster.voters()).hasSize(3);
     assertThat(world.acts.crimes()).isEmpty();

@@ -205,7 +205,7 @@ class RollByOneTest {
     cluster.brokenImages.add("coxswain/store-node:typo");
     cluster.image = tag("typo");
     assertThat(acts(100)).containsExactly("SetVersion", "UpdateTemplate", "EvictPod config-2");
-    assertThat(world.decide().why()).isEqualTo(Reason.ROLLING_OUT);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.ROLLING_OUT);
     assertThat(says()).contains("config-2", "the rolling update is on hold");
     assertThat(cluster.healthyVoters()).isEqualTo(2);
 
@@ -301,10 +301,10 @@ class RollByOneTest {
   @Test
   void aRefusedVersionChangesNothingAndAnEmptyOneKeepsTheLast() {
     cluster.version = "0.5.0";
-    assertThat(world.decide().why()).isEqualTo(Reason.VERSION_REFUSED);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.VERSION_REFUSED);
     assertThat(says()).contains("starting with 0.4");
     cluster.version = "1.1.0";
-    assertThat(world.decide().why()).isEqualTo(Reason.VERSION_REFUSED);
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.VERSION_REFUSED);
     cluster.version = "0.0.9";
     assertThat(says()).contains("set spec.version back to 0.1.0");
 

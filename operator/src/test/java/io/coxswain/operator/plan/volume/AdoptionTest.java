@@ -37,7 +37,7 @@ class AdoptionTest {
     cluster.deleteAndApplyAgain();
 
     Decision asks = world.pass();
-    assertThat(asks.why()).isEqualTo(Reason.FOREIGN_VOLUME);
+    assertThat(asks.conditionReason()).isEqualTo(Reason.FOREIGN_VOLUME);
     assertThat(asks.text())
         .contains(
             "data-config-0 data-config-1 data-config-2",
@@ -66,7 +66,7 @@ class AdoptionTest {
     cluster.deleteAloneAndApplyAgain();
 
     Decision asks = world.pass();
-    assertThat(asks.why()).isEqualTo(Reason.FOREIGN_VOLUME);
+    assertThat(asks.conditionReason()).isEqualTo(Reason.FOREIGN_VOLUME);
     assertThat(asks.text()).contains("including running members", "adoptExisting");
 
     cluster.adoptExisting = true;
@@ -118,7 +118,7 @@ class AdoptionTest {
     cluster.adoptExisting = true;
     cluster.disks.markOfAnother("config-2", new MemberId(0xc1));
     Decision blocked = new ModelWorld(cluster).pass();
-    assertThat(blocked.why()).isEqualTo(Reason.FOREIGN_VOLUME);
+    assertThat(blocked.conditionReason()).isEqualTo(Reason.FOREIGN_VOLUME);
     assertThat(blocked.text()).contains("data-config-2 of cluster c1");
   }
 
@@ -140,7 +140,7 @@ class AdoptionTest {
     cluster.adoptExisting = true;
     cluster.volumes.put("data-config-0", cluster.disks.volume("config-0", null, bytes));
     Decision blocked = new ModelWorld(cluster).pass();
-    assertThat(blocked.why()).isEqualTo(Reason.NAME_TAKEN);
+    assertThat(blocked.conditionReason()).isEqualTo(Reason.NAME_TAKEN);
     assertThat(blocked.text()).contains("data-config-0").doesNotContain("delete", "adoptExisting");
   }
 
@@ -154,7 +154,7 @@ class AdoptionTest {
     cluster.advance(10_000);
     cluster.replicas = 5;
     Decision blocked = world.pass();
-    assertThat(blocked.why()).isEqualTo(Reason.NAME_TAKEN);
+    assertThat(blocked.conditionReason()).isEqualTo(Reason.NAME_TAKEN);
     assertThat(blocked.text()).doesNotContain("delete");
     assertThat(cluster.members).hasSize(3);
     assertThat(cluster.volumes).containsValue(foreign);

@@ -100,7 +100,7 @@ class MigrateVolumesTest {
     cluster.usedBytes = ByteSize.parse("200Mi");
     cluster.storage = "500Mi";
     world().reconcile(30);
-    assertThat(world().decide().why()).isEqualTo(Reason.VOLUME_TOO_SMALL);
+    assertThat(world().decide().conditionReason()).isEqualTo(Reason.VOLUME_TOO_SMALL);
     assertThat(cluster.volumes.values())
         .hasSize(3)
         .allMatch(volume -> volume.requestedBytes() == ByteSize.parse("1Gi"));

@@ -28,11 +28,11 @@ class RecreatedVolumeTest {
     recreate("config-1");
     scenario.run(3);
     assertThat(scenario.volume("config-1").memberId()).isEmpty();
-    assertThat(RecreatedVolumes.isEmpty(ModelViews.of(cluster), "config-1")).isTrue();
+    assertThat(RecreatedVolumes.isRecreatedAndEmpty(ModelViews.of(cluster), "config-1")).isTrue();
     recreate("config-2");
     cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
 
-    assertThat(scenario.run(300)).extracting(Decision::why).doesNotContain(Reason.VOLUME_KEPT);
+    assertThat(scenario.run(300)).extracting(Decision::conditionReason).doesNotContain(Reason.VOLUME_KEPT);
     assertThat(cluster.status.knownRecoveries()).hasSize(1);
     assertThat(cluster.healthyVoters()).isEqualTo(3);
   }

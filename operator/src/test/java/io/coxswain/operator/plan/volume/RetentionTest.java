@@ -35,7 +35,7 @@ class RetentionTest {
     while (!(around.decide() instanceof Decision.Blocked)) {
       around.run(1);
     }
-    assertThat(around.decide().why()).isEqualTo(Reason.VOLUME_KEPT);
+    assertThat(around.decide().conditionReason()).isEqualTo(Reason.VOLUME_KEPT);
     assertThat(around.decide().text()).contains("delete pvc data-config-1");
     assertThat(around.acts.crimes()).isEmpty();
   }

@@ -16,7 +16,7 @@ public final class NoProxy {
   ///
   /// @param list the value of `NO_PROXY`
   /// @param server the server's address, which must have a port
-  public static boolean exempts(String list, HostAndPort server) {
+  public static boolean bypassesProxy(String list, HostAndPort server) {
     String host = server.getHost().toLowerCase(Locale.ROOT);
     return host.equals("localhost")
         || parseIpAddress(host).filter(InetAddress::isLoopbackAddress).isPresent()

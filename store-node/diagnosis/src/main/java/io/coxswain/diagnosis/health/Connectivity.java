@@ -18,12 +18,12 @@ public record Connectivity(
     long self, List<Long> voters, Map<Long, HealthReport> reports, Set<Long> refusing) {
 
   /// Returns the member's health report, or the default instance if it has not reported.
-  public HealthReport report(long member) {
+  public HealthReport reportOf(long member) {
     return reports.getOrDefault(member, HealthReport.getDefaultInstance());
   }
 
   /// One end's view of a link, which is `UNKNOWN` if the report does not list it.
-  public static LinkHealth link(HealthReport from, long to) {
+  public static LinkHealth linkHealth(HealthReport from, long to) {
     for (LinkHealth link : from.getLinksList()) {
       if (link.getMemberId() == to) {
         return link;
@@ -33,41 +33,41 @@ public record Connectivity(
   }
 
   /// Returns the state of the link between two members. If they disagree, the worse state applies.
-  State state(long one, long other) {
+  State linkState(long one, long other) {
     if (one == other) {
       return State.VERIFIED;
     }
-    State there = link(report(one), other).getState();
-    State back = link(report(other), one).getState();
+    State there = linkHealth(reportOf(one), other).getState();
+    State back = linkHealth(reportOf(other), one).getState();
     return there.compareTo(back) > 0 ? there : back;
   }
 
   /// Whether the link's state is known, and is `worst` or better.
-  boolean isAtLeast(State worst, long one, long other) {
-    State state = state(one, other);
+  boolean isLinkAtLeast(State worst, long one, long other) {
+    State state = linkState(one, other);
     return state != State.UNKNOWN && state.compareTo(worst) <= 0;
   }
 
-  boolean isBroken(long one, long other) {
-    State state = state(one, other);
+  boolean isLinkBroken(long one, long other) {
+    State state = linkState(one, other);
     return state == State.BLOCKED || state == State.SILENT;
   }
 
   /// Returns the voters whose link to the member is in state `worst` or better. A voter reaches
   /// itself.
-  List<Long> reached(long member, State worst) {
+  List<Long> reachableVoters(long member, State worst) {
     List<Long> reached = new ArrayList<>(voters);
-    reached.removeIf(voter -> !isAtLeast(worst, member, voter));
+    reached.removeIf(voter -> !isLinkAtLeast(worst, member, voter));
     return reached;
   }
 
   /// Whether this member's links to all voters are up.
   public boolean reachesAllVoters() {
-    return reached(self, State.UP).size() == voters.size();
+    return reachableVoters(self, State.UP).size() == voters.size();
   }
 
   boolean reachesQuorum(long member, State worst) {
-    return isQuorum(reached(member, worst).size());
+    return isQuorum(reachableVoters(member, worst).size());
   }
 
   boolean isQuorum(long count) {
@@ -95,28 +95,28 @@ public record Connectivity(
   /// follower learns that the others have lost the leader too before its own link counts as broken.
   /// A leader of an older release sends no report, and counts as working while this member's link
   /// to it is up.
-  boolean leaderWorks() {
+  boolean hasWorkingLeader() {
     long leader = leader();
     return leader != 0
-        && !report(leader).getCommitStalled()
+        && !reportOf(leader).getCommitStalled()
         && (reachesQuorum(leader, State.UP)
-            || (!reports.containsKey(leader) && isAtLeast(State.UP, self, leader)));
+            || (!reports.containsKey(leader) && isLinkAtLeast(State.UP, self, leader)));
   }
 
-  boolean quorumRefuses() {
+  boolean refusedConnectionsPreventQuorum() {
     return !refusing.isEmpty()
         && !isQuorum(voters.stream().filter(voter -> !refusing.contains(voter)).count());
   }
 
   boolean isSickOrRecovering(long member) {
-    return report(member).getSickness() != Sickness.NONE || report(member).getRecovering();
+    return reportOf(member).getSickness() != Sickness.NONE || reportOf(member).getRecovering();
   }
 
   /// Whether this member, or one that reports to it, has recently received a message from `member`.
   boolean isRunning(long member) {
     return reports.containsKey(member)
         || reports.values().stream()
-            .map(report -> link(report, member).getState())
+            .map(report -> linkHealth(report, member).getState())
             .anyMatch(
                 state -> state == State.VERIFIED || state == State.UP || state == State.BLOCKED);
   }
@@ -127,7 +127,7 @@ public record Connectivity(
     List<MemberPair> broken = new ArrayList<>();
     for (long one : voters) {
       for (long other : voters) {
-        if (one < other && isBroken(one, other) && isRunning(one) && isRunning(other)) {
+        if (one < other && isLinkBroken(one, other) && isRunning(one) && isRunning(other)) {
           broken.add(MemberPair.newBuilder().setOneId(one).setOtherId(other).build());
         }
       }

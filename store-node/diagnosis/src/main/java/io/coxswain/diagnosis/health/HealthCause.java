@@ -50,7 +50,7 @@ public enum HealthCause {
     return label;
   }
 
-  Finding finding(String culprit, String evidence) {
+  Finding toFinding(String culprit, String evidence) {
     return Finding.newBuilder()
         .setCause(label)
         .setCulprit(culprit)

@@ -29,67 +29,67 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
         .forEach((from, report) -> {
           for (LinkHealth link : report.getLinksList()) {
             if (link.getLargePacketsLost()) {
-              found.add(wrongMtu(from, link.getMemberId()));
+              found.add(wrongMtuFinding(from, link.getMemberId()));
             }
           }
         });
-    health.getBrokenLinksList().forEach(pair -> found.add(brokenLink(pair)));
-    cluster.reports().keySet().forEach(member -> sickness(member).ifPresent(found::add));
+    health.getBrokenLinksList().forEach(pair -> found.add(brokenLinkFinding(pair)));
+    cluster.reports().keySet().forEach(member -> sicknessFinding(member).ifPresent(found::add));
     // An isolated member cannot tell whether the other voters are down. It reports them as
     // unreachable only if their hosts refuse its connections.
     if (health.getSickness() != Sickness.ISOLATED || health.getQuorumRefuses()) {
       for (long voter : cluster.voters()) {
-        if (cluster.isBroken(cluster.self(), voter) && !cluster.isRunning(voter)) {
-          found.add(unreachable(voter));
+        if (cluster.isLinkBroken(cluster.self(), voter) && !cluster.isRunning(voter)) {
+          found.add(unreachableFinding(voter));
         }
       }
     }
     if (writesStalled && health.getSickness() == Sickness.NONE) {
-      found.add(writesStalled());
+      found.add(writesStalledFinding());
     }
     return found;
   }
 
-  private Finding wrongMtu(long from, long to) {
+  private Finding wrongMtuFinding(long from, long to) {
     String link = names.apply(from) + " to " + names.apply(to);
-    return HealthCause.WRONG_MTU.finding(
+    return HealthCause.WRONG_MTU.toFinding(
         link, "small packets from " + link + " arrive, and full-size packets are dropped");
   }
 
-  private Finding brokenLink(MemberPair pair) {
+  private Finding brokenLinkFinding(MemberPair pair) {
     List<String> ends =
         Stream.of(pair.getOneId(), pair.getOtherId()).map(names::apply).sorted().toList();
     String between = "between " + String.join(" and ", ends);
-    return HealthCause.BROKEN_LINK.finding(
+    return HealthCause.BROKEN_LINK.toFinding(
         String.join(" to ", ends),
-        cluster.state(pair.getOneId(), pair.getOtherId()) == State.BLOCKED
+        cluster.linkState(pair.getOneId(), pair.getOtherId()) == State.BLOCKED
             ? "heartbeats pass " + between + ", and entries do not"
             : "messages " + between + " do not arrive, although both members are running");
   }
 
-  private Optional<Finding> sickness(long member) {
+  private Optional<Finding> sicknessFinding(long member) {
     Sickness sickness =
-        member == cluster.self() ? health.getSickness() : cluster.report(member).getSickness();
+        member == cluster.self() ? health.getSickness() : cluster.reportOf(member).getSickness();
     return switch (sickness) {
       case ISOLATED ->
-          about(
+          memberFinding(
               member,
               HealthCause.MEMBER_CUT_OFF,
               "reaches no quorum; it is cut off, or the other voters are down");
       case LEADER_UNREACHABLE ->
-          about(member, HealthCause.MEMBER_CUT_OFF, "does not reach the leader of the others");
+          memberFinding(member, HealthCause.MEMBER_CUT_OFF, "does not reach the leader of the others");
       case LOG_STALLED ->
-          about(
+          memberFinding(
               member,
               HealthCause.REPLICATION_STALLED,
               "exchanges heartbeats with the others, but entries do not arrive in time");
       case DISK_STALLED ->
-          about(
+          memberFinding(
               member,
               HealthCause.SLOW_DISK,
               "has not completed the fsync of entries that the others have committed");
       case APPLY_STALLED ->
-          about(
+          memberFinding(
               member,
               HealthCause.APPLY_STALLED,
               "has not applied entries that a quorum has applied");
@@ -97,23 +97,23 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
     };
   }
 
-  private Optional<Finding> about(long member, HealthCause cause, String predicate) {
+  private Optional<Finding> memberFinding(long member, HealthCause cause, String description) {
     String name = names.apply(member);
-    return Optional.of(cause.finding(name, name + " " + predicate));
+    return Optional.of(cause.toFinding(name, name + " " + description));
   }
 
-  private Finding unreachable(long voter) {
+  private Finding unreachableFinding(long voter) {
     String name = names.apply(voter);
-    return HealthCause.MEMBER_UNREACHABLE.finding(
+    return HealthCause.MEMBER_UNREACHABLE.toFinding(
         name,
         cluster.refusing().contains(voter)
             ? "the peer port of " + name + " refuses connections"
             : "the other members do not hear " + name + "; it is down, frozen or cut off");
   }
 
-  private Finding writesStalled() {
+  private Finding writesStalledFinding() {
     long leader = cluster.leader();
-    return HealthCause.WRITES_STALLED.finding(
+    return HealthCause.WRITES_STALLED.toFinding(
         "the cluster",
         leader == 0
             ? "no leader is elected"

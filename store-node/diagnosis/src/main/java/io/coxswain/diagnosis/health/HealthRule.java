@@ -19,23 +19,23 @@ public final class HealthRule {
   /// Returns the member's health, without the fields that depend on earlier results: `recovering`
   /// and `findings`.
   ///
-  /// @param seen the current observation, in which this member's own report holds the result of the
+  /// @param observation the current observation, in which this member's own report holds the result of the
   ///     previous evaluation
-  public static Health evaluate(Observation seen) {
-    Connectivity cluster = seen.cluster();
-    boolean leaderWorks = cluster.leaderWorks();
-    Sickness ofLinks = leaderWorks ? ofLinkToLeader(cluster) : ofLinksToQuorum(cluster);
+  public static Health evaluate(Observation observation) {
+    Connectivity cluster = observation.cluster();
+    boolean leaderWorks = cluster.hasWorkingLeader();
+    Sickness linkSickness = leaderWorks ? checkLinkToLeader(cluster) : checkLinksToQuorum(cluster);
     return Health.newBuilder()
-        .setSickness(ofLinks != Sickness.NONE ? ofLinks : ofLag(seen, leaderWorks))
+        .setSickness(linkSickness != Sickness.NONE ? linkSickness : checkLag(observation, leaderWorks))
         .setLeaderWorks(leaderWorks)
-        .setQuorumRefuses(cluster.quorumRefuses())
+        .setQuorumRefuses(cluster.refusedConnectionsPreventQuorum())
         .addAllBrokenLinks(cluster.brokenLinks())
-        .addAllIneligibleIds(LeadershipRule.ineligible(cluster))
+        .addAllIneligibleIds(LeadershipRule.ineligibleVoters(cluster))
         .build();
   }
 
-  private static Sickness ofLinkToLeader(Connectivity cluster) {
-    return switch (cluster.state(cluster.self(), cluster.leader())) {
+  private static Sickness checkLinkToLeader(Connectivity cluster) {
+    return switch (cluster.linkState(cluster.self(), cluster.leader())) {
       case SILENT -> Sickness.LEADER_UNREACHABLE;
       case BLOCKED -> Sickness.LOG_STALLED;
       case UNKNOWN, VERIFIED, UP, LATE, UNRECOGNIZED -> Sickness.NONE;
@@ -44,7 +44,7 @@ public final class HealthRule {
 
   /// Checks this member's links while there is no working leader. The member is then sick only if
   /// the other voters may be able to commit without it.
-  private static Sickness ofLinksToQuorum(Connectivity cluster) {
+  private static Sickness checkLinksToQuorum(Connectivity cluster) {
     if (cluster.reachesQuorum(cluster.self(), State.LATE)
         || !cluster.isQuorum(cluster.otherVoters().size())) {
       return Sickness.NONE;
@@ -57,35 +57,35 @@ public final class HealthRule {
         : Sickness.NONE;
   }
 
-  private static Sickness ofLag(Observation seen, boolean leaderWorks) {
-    Connectivity cluster = seen.cluster();
-    long deadline = seen.deadlineMillis();
+  private static Sickness checkLag(Observation observation, boolean leaderWorks) {
+    Connectivity cluster = observation.cluster();
+    long deadline = observation.deadlineMillis();
     long lagMax = cluster.isSickOrRecovering(cluster.self()) ? deadline : LAG_DEADLINES * deadline;
-    if (seen.disk().ageMillis() >= deadline) {
+    if (observation.disk().ageMillis() >= deadline) {
       return Sickness.DISK_STALLED;
     }
-    if (seen.apply().stallMillis() >= deadline || seen.apply().ageMillis() >= lagMax) {
+    if (observation.apply().stallMillis() >= deadline || observation.apply().ageMillis() >= lagMax) {
       return Sickness.APPLY_STALLED;
     }
-    return ofLog(seen, leaderWorks, lagMax);
+    return checkLogLag(observation, leaderWorks, lagMax);
   }
 
-  private static Sickness ofLog(Observation seen, boolean leaderWorks, long lagMax) {
-    Connectivity cluster = seen.cluster();
-    HealthReport own = cluster.report(cluster.self());
+  private static Sickness checkLogLag(Observation observation, boolean leaderWorks, long lagMax) {
+    Connectivity cluster = observation.cluster();
+    HealthReport own = cluster.reportOf(cluster.self());
     long leader = own.getLeaderId();
     Sickness cause = leader == 0 ? Sickness.LEADER_UNREACHABLE : Sickness.LOG_STALLED;
     // A sick follower stays sick while its log is behind and not advancing. It learns of the missed
     // entries only after its links recover, and may need a snapshot to catch up.
-    if (own.getSickness() != Sickness.NONE && seen.log().stuck() && leader != cluster.self()) {
+    if (own.getSickness() != Sickness.NONE && observation.log().stuck() && leader != cluster.self()) {
       return cause;
     }
     // Members of an older release do not report their links. If they keep committing, they have a
     // leader, even though this member does not reach one.
-    if (leader == 0 || cluster.isBroken(cluster.self(), leader)) {
-      return seen.log().spanMillis() >= seen.deadlineMillis() ? cause : Sickness.NONE;
+    if (leader == 0 || cluster.isLinkBroken(cluster.self(), leader)) {
+      return observation.log().spanMillis() >= observation.deadlineMillis() ? cause : Sickness.NONE;
     }
-    long lag = leaderWorks ? seen.log().ageMillis() : seen.log().spanMillis();
+    long lag = leaderWorks ? observation.log().ageMillis() : observation.log().spanMillis();
     return lag >= lagMax ? cause : Sickness.NONE;
   }
 }

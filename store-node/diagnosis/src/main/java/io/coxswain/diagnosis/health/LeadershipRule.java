@@ -37,51 +37,51 @@ public final class LeadershipRule {
   ///
   /// @param cluster the leader's view of the cluster
   /// @param sickness the leader's own sickness
-  public static Optional<Move> of(
+  public static Optional<Move> chooseTransfer(
       Connectivity cluster, Sickness sickness, List<Candidate> candidates) {
-    List<Long> reached = cluster.reached(cluster.self(), State.LATE);
+    List<Long> reached = cluster.reachableVoters(cluster.self(), State.LATE);
     if (!cluster.isQuorum(reached.size())) {
-      return best(cluster, candidates, one -> cluster.reachesQuorum(one.id(), State.VERIFIED))
+      return chooseSuccessor(cluster, candidates, candidate -> cluster.reachesQuorum(candidate.id(), State.VERIFIED))
           .map(id -> new Move(id, Reason.NO_QUORUM));
     }
     if (sickness != Sickness.NONE) {
-      return best(
+      return chooseSuccessor(
               cluster,
               candidates,
-              one -> reached.contains(one.id()) && cluster.reachesQuorum(one.id(), State.UP))
+              candidate -> reached.contains(candidate.id()) && cluster.reachesQuorum(candidate.id(), State.UP))
           .map(id -> new Move(id, Reason.SICK));
     }
-    return best(cluster, candidates, one -> !one.unfit() && reachesMore(cluster, one, reached))
+    return chooseSuccessor(cluster, candidates, candidate -> !candidate.unfit() && reachesMoreVotersThanLeader(cluster, candidate, reached))
         .map(id -> new Move(id, Reason.BETTER_CONNECTED));
   }
 
-  private static boolean reachesMore(Connectivity cluster, Candidate one, List<Long> byLeader) {
+  private static boolean reachesMoreVotersThanLeader(Connectivity cluster, Candidate candidate, List<Long> reachedByLeader) {
     return cluster.voters().stream()
             .anyMatch(voter ->
-                cluster.isBroken(cluster.self(), voter)
-                    && cluster.isAtLeast(State.VERIFIED, one.id(), voter))
-        && cluster.reached(one.id(), State.VERIFIED).containsAll(byLeader);
+                cluster.isLinkBroken(cluster.self(), voter)
+                    && cluster.isLinkAtLeast(State.VERIFIED, candidate.id(), voter))
+        && cluster.reachableVoters(candidate.id(), State.VERIFIED).containsAll(reachedByLeader);
   }
 
-  /// Chooses a healthy candidate that satisfies `suits`. The longest log wins, because voters
+  /// Chooses a healthy candidate that satisfies `isSuitable`. The longest log wins, because voters
   /// reject a candidate whose log is shorter than their own.
-  private static Optional<Long> best(
-      Connectivity cluster, List<Candidate> candidates, Predicate<Candidate> suits) {
+  private static Optional<Long> chooseSuccessor(
+      Connectivity cluster, List<Candidate> candidates, Predicate<Candidate> isSuitable) {
     return candidates.stream()
-        .filter(one -> !cluster.isSickOrRecovering(one.id()) && suits.test(one))
-        .max(Comparator.comparingLong(Candidate::match).thenComparing(one -> !one.unfit()))
+        .filter(candidate -> !cluster.isSickOrRecovering(candidate.id()) && isSuitable.test(candidate))
+        .max(Comparator.comparingLong(Candidate::match).thenComparing(candidate -> !candidate.unfit()))
         .map(Candidate::id);
   }
 
   /// Returns the voters that should not lead. A sick or recovering voter would have to transfer
   /// leadership again. A voter with a broken link to a voter that the current leader reaches would
   /// make that voter sick.
-  static List<Long> ineligible(Connectivity cluster) {
-    List<Long> byLeader = cluster.reached(cluster.leader(), State.LATE);
+  static List<Long> ineligibleVoters(Connectivity cluster) {
+    List<Long> reachedByLeader = cluster.reachableVoters(cluster.leader(), State.LATE);
     List<Long> ineligible = new ArrayList<>();
     for (long voter : cluster.voters()) {
       if (cluster.isSickOrRecovering(voter)
-          || byLeader.stream().anyMatch(other -> cluster.isBroken(voter, other))) {
+          || reachedByLeader.stream().anyMatch(other -> cluster.isLinkBroken(voter, other))) {
         ineligible.add(voter);
       }
     }

@@ -39,7 +39,7 @@ final class Inflights {
     bytes = 0;
   }
 
-  boolean full() {
+  boolean isFull() {
     return window.size() >= messagesMax || bytes >= bytesMax;
   }
 

@@ -62,7 +62,7 @@ public final class Progress {
   public boolean maySend() {
     return switch (state) {
       case PROBE -> !probeSent;
-      case REPLICATE -> !inflights.full();
+      case REPLICATE -> !inflights.isFull();
       case SNAPSHOT -> false;
     };
   }
@@ -100,13 +100,13 @@ public final class Progress {
     switch (state) {
       case PROBE -> {
         if (index == match) {
-          become(ProgressState.REPLICATE);
+          transitionTo(ProgressState.REPLICATE);
         }
       }
       case REPLICATE -> inflights.freeThrough(index);
       case SNAPSHOT -> {
         if (match + 1 >= firstIndex) {
-          become(ProgressState.REPLICATE);
+          transitionTo(ProgressState.REPLICATE);
         }
       }
     }
@@ -135,17 +135,17 @@ public final class Progress {
   /// Switches to PROBE, because it is unknown which entries after `match` have arrived.
   public void becomeProbe() {
     next = Math.max(match, pendingSnapshot) + 1;
-    become(ProgressState.PROBE);
+    transitionTo(ProgressState.PROBE);
   }
 
   /// Switches to SNAPSHOT, because the follower needs a snapshot at `minimumIndex` or later.
   public void becomeSnapshot(long minimumIndex) {
-    become(ProgressState.SNAPSHOT);
+    transitionTo(ProgressState.SNAPSHOT);
     pendingSnapshot = minimumIndex;
   }
 
   /// Switches to PROBE when a snapshot transfer ends, to find out which index the follower has.
-  public void snapshotSent(boolean ok) {
+  public void onSnapshotSent(boolean ok) {
     if (state != ProgressState.SNAPSHOT) {
       return;
     }
@@ -161,7 +161,7 @@ public final class Progress {
     probeSent = false;
   }
 
-  private void become(ProgressState newState) {
+  private void transitionTo(ProgressState newState) {
     state = newState;
     probeSent = false;
     pendingSnapshot = 0;

@@ -9,7 +9,7 @@ public final class Quorum {
   private Quorum() {}
 
   /// How many of `voters` make a quorum.
-  public static int of(int voters) {
+  public static int sizeFor(int voters) {
     return voters / 2 + 1;
   }
 
@@ -17,7 +17,7 @@ public final class Quorum {
   /// Returns [Long#MIN_VALUE] if there are no voters.
   ///
   /// @param reached maps a voter's ID to its value
-  public static long reachedBy(List<Long> voters, LongUnaryOperator reached) {
+  public static long highestValueReached(List<Long> voters, LongUnaryOperator reached) {
     int count = voters.size();
     if (count == 0) {
       return Long.MIN_VALUE;
@@ -27,6 +27,6 @@ public final class Quorum {
       values[i] = reached.applyAsLong(voters.get(i));
     }
     Arrays.sort(values);
-    return values[count - of(count)];
+    return values[count - sizeFor(count)];
   }
 }

@@ -34,7 +34,7 @@ public final class VoteTally {
         granted++;
       }
     }
-    int needed = Quorum.of(voters.size());
+    int needed = Quorum.sizeFor(voters.size());
     if (granted >= needed) {
       return Outcome.WON;
     }

@@ -73,13 +73,13 @@ class ProgressTest {
   @Test
   void aSnapshotThatIsSentIsFollowedByACarefulProbe() {
     progress.becomeSnapshot(20);
-    progress.snapshotSent(true);
+    progress.onSnapshotSent(true);
     assertThat(progress.state()).isEqualTo(ProgressState.PROBE);
     assertThat(progress.next()).isEqualTo(21);
     assertThat(progress.maySend()).isFalse();
 
     progress.becomeSnapshot(20);
-    progress.snapshotSent(false);
+    progress.onSnapshotSent(false);
     assertThat(progress.next()).as("from where it was").isEqualTo(1);
   }
 

@@ -11,7 +11,7 @@ class QuorumTest {
   @ParameterizedTest
   @CsvSource({"1,1", "2,2", "3,2", "4,3", "5,3", "6,4", "7,4"})
   void aQuorumIsMoreThanHalf(int voters, int quorum) {
-    assertThat(Quorum.of(voters)).isEqualTo(quorum);
+    assertThat(Quorum.sizeFor(voters)).isEqualTo(quorum);
   }
 
   @Test
@@ -26,7 +26,7 @@ class QuorumTest {
   }
 
   private static long reach(List<Long> reached) {
-    return Quorum.reachedBy(reached, id -> id);
+    return Quorum.highestValueReached(reached, id -> id);
   }
 
   @Test

@@ -37,7 +37,7 @@ record Faults(
     int actionEvery) {
 
   static Faults swarm(RandomSource random) {
-    int delayMin = (int) random.below(5);
+    int delayMin = (int) random.nextLongBelow(5);
     return new Faults(
         pick(random, 0, 10, 100),
         pick(random, 0, 10, 100),
@@ -83,6 +83,6 @@ record Faults(
   }
 
   private static int pick(RandomSource random, int... choices) {
-    return choices[(int) random.below(choices.length)];
+    return choices[(int) random.nextLongBelow(choices.length)];
   }
 }

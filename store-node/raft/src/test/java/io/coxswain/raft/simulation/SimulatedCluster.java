@@ -54,9 +54,9 @@ final class SimulatedCluster {
   SimulatedCluster(long seed, int voters) {
     random = randomSource(seed);
     faults = Faults.swarm(random);
-    tailBytesMax = 128L << random.below(6);
-    long election = (150 + random.below(600)) * MILLISECOND;
-    Timing timing = new Timing(0, election / 10, election, random.below(2) * election / 2);
+    tailBytesMax = 128L << random.nextLongBelow(6);
+    long election = (150 + random.nextLongBelow(600)) * MILLISECOND;
+    Timing timing = new Timing(0, election / 10, election, random.nextLongBelow(2) * election / 2);
     beforeGenesis =
         new StateImage(0, 0, new ConfState(0, List.of(), List.of()), TimingHistory.of(timing));
     ledger = new SafetyLedger(beforeGenesis, tally);
@@ -74,7 +74,7 @@ final class SimulatedCluster {
   private void add(long id, Recovered onDisk) {
     // A clock may stand anywhere, even right before it wraps around.
     long clockOffset =
-        random.below(3) == 0 ? Long.MAX_VALUE - 1_000 * MILLISECOND : random.below(1L << 62);
+        random.nextLongBelow(3) == 0 ? Long.MAX_VALUE - 1_000 * MILLISECOND : random.nextLongBelow(1L << 62);
     SimulatedMember member = new SimulatedMember(id, new SimulatedDisk(onDisk), this, clockOffset);
     members.put(id, member);
     member.start(config(id));
@@ -137,7 +137,7 @@ final class SimulatedCluster {
   }
 
   SimulatedMember any() {
-    return List.copyOf(members.values()).get((int) random.below(members.size()));
+    return List.copyOf(members.values()).get((int) random.nextLongBelow(members.size()));
   }
 
   void restart(SimulatedMember member) {
@@ -175,7 +175,7 @@ final class SimulatedCluster {
   void propose(SimulatedMember at, int count) {
     List<Payload> payloads = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      byte[] bytes = new byte[8 + (int) random.below(60)];
+      byte[] bytes = new byte[8 + (int) random.nextLongBelow(60)];
       ByteBuffer.wrap(bytes).putLong(++lastCommand);
       payloads.add(new Payload.Command(Bytes.wrap(bytes)));
     }
@@ -222,19 +222,19 @@ final class SimulatedCluster {
   }
 
   long syncDelay() {
-    return 10_000 + random.below(faults.syncMax() * MILLISECOND);
+    return 10_000 + random.nextLongBelow(faults.syncMax() * MILLISECOND);
   }
 
   long applyDelay() {
-    return random.below(2 * MILLISECOND);
+    return random.nextLongBelow(2 * MILLISECOND);
   }
 
   /// Takes a snapshot of `sender`'s state to whom it is asked for, unless it gets lost.
   void sendSnapshot(SimulatedMember sender, Ready.SnapshotRequest request) {
     StateImage image = sender.state();
-    long way = (20 + random.below(200)) * MILLISECOND;
+    long way = (20 + random.nextLongBelow(200)) * MILLISECOND;
     boolean arrives =
-        image.index() >= request.minimumIndex() && random.below(1000) >= faults.loss();
+        image.index() >= request.minimumIndex() && random.nextLongBelow(1000) >= faults.loss();
     scheduler.after(
         way,
         () -> {

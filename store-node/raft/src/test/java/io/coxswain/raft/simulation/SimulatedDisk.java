@@ -71,7 +71,7 @@ public final class SimulatedDisk {
 
   /// The power goes: of what isn't synced, a random prefix survives.
   public void crash(RandomSource random) {
-    long survivors = random.below(unsynced.size() + 1L);
+    long survivors = random.nextLongBelow(unsynced.size() + 1L);
     for (long i = 0; i < survivors; i++) {
       settle(unsynced.removeFirst());
     }

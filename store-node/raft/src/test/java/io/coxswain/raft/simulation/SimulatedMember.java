@@ -143,12 +143,12 @@ final class SimulatedMember {
         id,
         running.logBytesInMemory(),
         input);
-    if (cluster.random.below(4) > 0) {
+    if (cluster.random.nextLongBelow(4) > 0) {
       settle(running);
     } else if (!drainPlanned) {
       // A lane may take in several inputs before it looks at the outcome.
       drainPlanned = true;
-      plan(cluster.random.below(1_000_000), () -> settle(running()));
+      plan(cluster.random.nextLongBelow(1_000_000), () -> settle(running()));
     }
   }
 
@@ -317,7 +317,7 @@ final class SimulatedMember {
   }
 
   private void install(SnapshotMeta meta) {
-    if (cluster.random.below(8) == 0) {
+    if (cluster.random.nextLongBelow(8) == 0) {
       step(new Input.SnapshotFailed(meta));
       return;
     }

@@ -61,13 +61,13 @@ final class SimulatedNetwork {
 
   private long delay() {
     if (hits(faults.straggling())) {
-      return random.below(3_000 * MILLISECOND);
+      return random.nextLongBelow(3_000 * MILLISECOND);
     }
     long spread = (faults.delayMax() - faults.delayMin()) * MILLISECOND;
-    return faults.delayMin() * MILLISECOND + random.below(spread + 1);
+    return faults.delayMin() * MILLISECOND + random.nextLongBelow(spread + 1);
   }
 
   private boolean hits(int thousandths) {
-    return random.below(1000) < thousandths;
+    return random.nextLongBelow(1000) < thousandths;
   }
 }

@@ -71,7 +71,7 @@ final class Administration {
             .setMaxRequestBytes(config.limits().maxRequestBytes())
             .setMaxTxnOps(config.limits().maxTxnOps())
             .build();
-    peerPort.open(admin, core.monitor().caughtUp());
+    peerPort.startServing(admin, core.monitor().whenCaughtUp());
     return List.of(
         admin,
         new LogService(this::readLog).bindService(),
@@ -81,7 +81,7 @@ final class Administration {
                 () -> core.state().role() == ClusterRole.IMPORTING)
             .bindService(),
         new StandbyService(
-                core.requests(), core.requests(), core.state()::standbyStatus, this::level, limits)
+                core.requests(), core.requests(), core.state()::standbyStatus, this::featureLevel, limits)
             .bindService());
   }
 
@@ -105,7 +105,7 @@ final class Administration {
                     bootId,
                     Version.current(),
                     clock.nanoTime()),
-                core.leadership()::describe,
+                core.leadership()::raftStatus,
                 () -> core.state().appliedMetadata().index(),
                 links,
                 meters,
@@ -115,28 +115,28 @@ final class Administration {
                 core.health()::health,
                 core.leaders(),
                 new SpaceReport(core.space(), core.state(), memory),
-                tenants(),
+                createTenantAdmin(),
                 new CoordinationAdmin(
-                    core.requests(), core.requests(), this::level, core.state()::coordination),
-                this::level,
+                    core.requests(), core.requests(), this::featureLevel, core.state()::coordination),
+                this::featureLevel,
                 core.levels()::raise,
                 core.state()::role,
                 core.state()::auth,
-                plaintextClients::recent,
+                plaintextClients::recentAddresses,
                 clock))
         .bindService();
   }
 
-  private FeatureLevel level() {
+  private FeatureLevel featureLevel() {
     return core.state().appliedMetadata().features().level();
   }
 
-  private TenantAdmin tenants() {
+  private TenantAdmin createTenantAdmin() {
     AppliedState state = core.state();
     return new TenantAdmin(
         core.requests(),
         core.requests(),
-        this::level,
+        this::featureLevel,
         state::role,
         () -> state.tenantSpace().tenants(),
         new TenantReport(state)::statuses);
@@ -173,8 +173,8 @@ final class Administration {
       return TimingFloor.rejectionReason(
           next,
           new TimingFloor.Seen(
-              meters.pauses().figures(),
-              meters.contact().figures(),
+              meters.pauses().pauseStats(),
+              meters.contact().peakStats(),
               QuorumDistance.roundTripNanos(
                   core.state().appliedMetadata().conf(),
                   core.memberId(),

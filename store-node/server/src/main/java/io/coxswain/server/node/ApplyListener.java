@@ -57,8 +57,8 @@ final class ApplyListener implements Applier.Listener {
   }
 
   @Override
-  public void onMembers(MemberList members) {
-    peers.update(members);
+  public void onMembersChanged(MemberList members) {
+    peers.updateMembers(members);
     if (members.isRemoved(memberId)) {
       onRemoved.run();
     }

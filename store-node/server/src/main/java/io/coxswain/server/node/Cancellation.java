@@ -8,18 +8,18 @@ import java.util.concurrent.CountDownLatch;
 /// Lets a restore clean up after SIGTERM or SIGINT: the process exits only once this is closed.
 final class Cancellation implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread hook = new Thread(this::request, "cancel");
+  private final Thread hook = new Thread(this::cancelAndAwaitCleanup, "cancel");
   private volatile boolean requested;
 
   private Cancellation() {}
 
-  static Cancellation onShutdown() {
+  static Cancellation installShutdownHook() {
     Cancellation cancellation = new Cancellation();
     Runtime.getRuntime().addShutdownHook(cancellation.hook);
     return cancellation;
   }
 
-  private void request() {
+  private void cancelAndAwaitCleanup() {
     requested = true;
     Uninterruptibles.awaitUninterruptibly(closed);
   }
@@ -29,7 +29,7 @@ final class Cancellation implements AutoCloseable {
   }
 
   /// @throws StoreFault `RESTORE_REFUSED` if the process was asked to exit
-  void check() {
+  void throwIfRequested() {
     if (requested) {
       throw new StoreFault(
           FaultCode.RESTORE_REFUSED,

@@ -71,7 +71,7 @@ final class ClientServer {
   /// @param tls the TLS contexts for https URLs; empty if there are no such URLs
   /// @param ownProcessOnly whether the client URLs reject other processes
   /// @throws io.coxswain.server.base.fault.StoreFault if an address cannot be bound
-  void open(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
+  void openPorts(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
     boolean separateHttpPort = !urls.listenClientHttp().isEmpty();
     Listening.Opening<ClientPort> opening = separateHttpPort ? gateway::openGrpc : gateway::open;
     Listening.openAll(

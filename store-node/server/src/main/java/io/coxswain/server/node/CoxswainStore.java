@@ -49,13 +49,13 @@ public final class CoxswainStore {
     }
     try {
       NodeConfig config = NodeConfig.read(given, System.getenv(), new ThisMachine());
-      LogSetup.applyQueued(config.logging());
+      LogSetup.applyWithAsyncOutputs(config.logging());
       run(config);
     } catch (ConfigRefused refused) {
-      printLast(refused);
+      stopLoggingAndPrint(refused);
       System.exit(EXIT_FAILED);
     } catch (Exception failed) {
-      fatal("the member could not start", failed);
+      logAndHalt("the member could not start", failed);
     }
   }
 
@@ -100,7 +100,7 @@ public final class CoxswainStore {
         .addKeyValue("quota-backend-bytes", config.limits().quotaBytes())
         .log("starting a member of the store");
     long limit = ProcessWorld.memoryLimitBytes();
-    if (limit > 0 && ProcessWorld.memoryPlan().neededBytes() > limit) {
+    if (limit > 0 && ProcessWorld.memoryPlan().peakProcessBytes() > limit) {
       log.atWarn()
           .addKeyValue("bytes", limit)
           .addKeyValue(
@@ -113,11 +113,11 @@ public final class CoxswainStore {
     // Debug level only: linking the records' toString methods would be a quarter of the startup
     // work.
     log.atDebug().addKeyValue("config", config).log("all settings");
-    Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preload);
+    Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preloadClasses);
     AtomicBoolean stoppable = new AtomicBoolean();
     StoreNode member =
-        StoreNode.start(config, CoxswainStore::fatal, () -> exitAfterRemoval(stoppable.get()));
-    WarmUp warmUp = member.warmUp(config);
+        StoreNode.start(config, CoxswainStore::logAndHalt, () -> exitAfterRemoval(stoppable.get()));
+    WarmUp warmUp = member.createWarmUp(config);
     // Halting in a shutdown hook is the only way to exit with code 0 on SIGTERM.
     Runtime.getRuntime()
         .addShutdownHook(
@@ -126,7 +126,7 @@ public final class CoxswainStore {
                   warmUp.cancel();
                   member.stop(REMOVED.get());
                   warmUp.deleteFiles();
-                  haltAfterLogging();
+                  flushLogsAndHalt();
                 },
                 "stop"));
     stoppable.set(true);
@@ -144,7 +144,7 @@ public final class CoxswainStore {
 
   /// Preloads the classes of the JSON library and the Raft core in the background, while the main
   /// thread opens ports and waits for peers.
-  private static void preload() {
+  private static void preloadClasses() {
     var _ =
         ConfigChangeContext.decode(1, ConfigChangeContext.ofInitialMember(1, List.of()).encode());
     var _ = ElectionWarmUp.run();
@@ -168,26 +168,26 @@ public final class CoxswainStore {
       // lane still has to respond to clients.
       new Thread(() -> System.exit(0), "removed").start();
     } else {
-      haltAfterLogging();
+      flushLogsAndHalt();
     }
   }
 
-  private static void haltAfterLogging() {
+  private static void flushLogsAndHalt() {
     var _ = LogSetup.stop();
     Runtime.getRuntime().halt(0);
   }
 
   /// Stops logging and prints a configuration error as the last output, because a pod's status
   /// shows only the end. Other threads may already be logging when a flag is rejected. The lock
-  /// keeps [#fatal] from halting the process before the message is printed.
-  private static synchronized void printLast(ConfigRefused refused) {
+  /// keeps [#logAndHalt] from halting the process before the message is printed.
+  private static synchronized void stopLoggingAndPrint(ConfigRefused refused) {
     var _ = LogSetup.stop();
     System.err.println(refused.getMessage());
   }
 
   /// Logs the failure and halts without a graceful shutdown, because the member's state cannot be
   /// trusted. It is synchronized so that only the first failure is reported.
-  private static synchronized void fatal(String where, Throwable failure) {
+  private static synchronized void logAndHalt(String where, Throwable failure) {
     Logger log = LoggerFactory.getLogger(CoxswainStore.class);
     if (failure instanceof StoreFault fault) {
       if (fault.code() == FaultCode.APPLY_FAILED) {

@@ -17,7 +17,7 @@ final class DamageHandling {
 
   /// Wraps the handler for lane failures. If state store damage caused a failure, the wrapper
   /// records it in `marker` and reports it as `STATE_DAMAGED`.
-  static ThreadLanes.UncaughtFailure recordingHandler(
+  static ThreadLanes.UncaughtFailure withDamageRecording(
       DamageMarker marker, ThreadLanes.UncaughtFailure fatal) {
     return (lane, failure) -> {
       Optional<StateStore.Damaged> damage = StateStore.Damaged.findIn(failure);
@@ -32,10 +32,10 @@ final class DamageHandling {
     LeadershipRequests leadership = core.leadership();
     DamageMonitor.Context context =
         new DamageMonitor.Context(
-            world.stores()::damage,
+            world.stores()::knownDamage,
             new DamageMarker(world.environment().disk()),
-            leadership::describe,
-            peers.calls()::features,
+            leadership::raftStatus,
+            peers.calls()::queryFeatureSupport,
             target -> {
               // The monitor retries a failed transfer in its next round.
               var _ = leadership.transferTo(target);

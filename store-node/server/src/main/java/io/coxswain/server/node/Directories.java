@@ -28,7 +28,7 @@ record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeabl
     try {
       Layouts.requireMounted(data.disk);
       if (walDir.isEmpty()) {
-        WalDirectory.requireNone(data.disk);
+        WalDirectory.requireNoSeparateWal(data.disk);
         return data;
       }
       Path log = Path.of(walDir).toAbsolutePath().normalize();
@@ -49,7 +49,7 @@ record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeabl
             new FileDisk(dataDir),
             List.of(DataDirectoryLock.acquire(dataDir.resolve(DataLayout.STAGING_LOCK))));
     try {
-      WalDirectory.requireNone(data.disk);
+      WalDirectory.requireNoSeparateWal(data.disk);
       return data;
     } catch (IOException | RuntimeException refused) {
       data.close();

@@ -70,7 +70,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
   }
 
   private void run() throws IOException {
-    directory.resume();
+    directory.resumeSwap();
     if (directory.lastSegment().isPresent()) {
       requireEtcdStopped();
       requireSeparateWalDir();
@@ -107,7 +107,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
   /// holds the member ID.
   private void requireOwnWal(ReadOnlyLog log, EtcdDatabase database) throws IOException {
     MemberList members = database.members();
-    long owner = log.recovered().identity().memberId();
+    long owner = log.recoveredLog().identity().memberId();
     List<String> urls = config.urls().advertisePeer().stream().map(URI::toString).toList();
     for (Member member : members.members()) {
       boolean configured = member.name().equals(config.name()) && member.peerUrls().equals(urls);
@@ -131,16 +131,16 @@ final class EtcdStart implements EtcdDirectory.Converter {
   @Override
   public void convert(String staged) throws IOException {
     ReadOnlyLog log = readLog();
-    convertedPosition = positionOf(log.recovered());
+    convertedPosition = positionOf(log.recoveredLog());
     Path path = dataDir.resolve(staged);
     Disk own = new FileDisk(path);
     Disk target = walDir.<Disk>map(wal -> new SplitDisk(own, wal)).orElse(own);
     MemoryPlan memory = ProcessWorld.memoryPlan();
-    try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recovered()));
+    try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recoveredLog()));
         RocksStateStores stores =
             new RocksStateStores(path, MemoryBudget.of(memory.rocksBytes()))) {
       LOG.atInfo().addKeyValue("bytes", file.size()).log("converting etcd's data directory");
-      Disk.File guarded = StagingSpace.guard(file, data, "etcd's database");
+      Disk.File guarded = StagingSpace.withSpaceCheck(file, data, "etcd's database");
       EtcdDatabase database = new EtcdDatabase(new ObservedFile(guarded, this::reportProgress));
       requireOwnWal(log, database);
       new EtcdConversion(log, database)
@@ -151,7 +151,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
                   memory,
                   MemberCore.configuredTiming(config.timing()),
                   config.limits().maxLearners()));
-      new WalOwner(target).mark(new SystemRandomness());
+      new WalOwner(target).writeOwnerFiles(new SystemRandomness());
     } catch (MalformedFile malformed) {
       throw conversionFault("its database is damaged: " + malformed.getMessage(), malformed);
     } catch (IllegalArgumentException unsupported) {
@@ -171,7 +171,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
   @Override
   public void requireUnchanged() throws IOException {
     requireEtcdStopped();
-    if (!positionOf(readLog().recovered()).equals(convertedPosition)) {
+    if (!positionOf(readLog().recoveredLog()).equals(convertedPosition)) {
       throw new StoreFault(
           FaultCode.DATA_DIR_IN_USE,
           "etcd's data directory %s cannot be converted".formatted(dataDir),

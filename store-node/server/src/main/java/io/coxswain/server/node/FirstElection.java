@@ -28,7 +28,7 @@ final class FirstElection {
   /// Starts a pre-vote if one is due, and returns whether to call again.
   ///
   /// @param connected whether each other member is connected, by ID
-  boolean check(ConsensusView view, Map<Long, Boolean> connected, long nowNanos) {
+  boolean campaignIfDue(ConsensusView view, Map<Long, Boolean> connected, long nowNanos) {
     if (view.term() != INITIAL_TERM
         || nowNanos - view.leaderSinceNanos() > view.electionNanos()
         || connected.keySet().stream()

@@ -105,7 +105,7 @@ final class LaneFactory {
         recovered.leases(),
         new LeaseProposer(requests, lanes.consensus(), state::role),
         environment.clock(),
-        outside.peers().deadlines()::revocationRetry,
+        outside.peers().deadlines()::revocationRetryDelay,
         config.features().leaseCheckpoints(),
         pacer);
   }
@@ -153,8 +153,8 @@ final class LaneFactory {
         state,
         new StateFlusher.Retention(
             config.limits().snapshotCatchupEntries(),
-            outside.peers()::logNeededAfter,
-            environment.memory().plan().heldEntriesMax()),
+            outside.peers()::logRetentionIndex,
+            environment.memory().plan().retainedEntriesMax()),
         lanes.log());
   }
 
@@ -186,7 +186,7 @@ final class LaneFactory {
             lanes.consensus(),
             () -> state.appliedMetadata().members().members(),
             () -> state.appliedMetadata().index(),
-            outside.peers().health(),
+            outside.peers().healthLinks(),
             outside.peers().deadlines()),
         recovered.raft().status(),
         environment.clock());
@@ -202,7 +202,7 @@ final class LaneFactory {
             new QueueMeter(scheduler, recovered.pending().requests()),
             config.site().getName().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new WriteRateMeter(recovered.pending().requests()::registered)),
+                : Optional.of(new WriteRateMeter(recovered.pending().requests()::registeredCount)),
             () -> report.alarmOf(recovered.memberId()),
             environment.clock().nanoTime());
     return new Tuner(
@@ -256,7 +256,7 @@ final class LaneFactory {
             recovered.memberId(),
             state::appliedMetadata,
             requests,
-            outside.peers().calls()::features),
+            outside.peers().calls()::queryFeatureSupport),
         new FormatFile(environment.disk()),
         environment.randomness());
   }

@@ -37,7 +37,7 @@ final class Listening {
       List<URI> urls,
       String flag,
       Optional<TlsContexts> tls,
-      Opening<T> opening,
+      Opening<T> opener,
       BiConsumer<T, PortSecurity> opened) {
     Map<String, List<URI>> byAddress =
         urls.stream()
@@ -56,7 +56,7 @@ final class Listening {
               new PortSecurity(
                   same.stream().anyMatch(Endpoint::isTls) ? tls : Optional.empty(),
                   !same.stream().allMatch(Endpoint::isTls));
-          opened.accept(openPort(same.getFirst(), flag, security, opening), security);
+          opened.accept(openPort(same.getFirst(), flag, security, opener), security);
         });
   }
 
@@ -64,15 +64,15 @@ final class Listening {
   ///
   /// @param flag the flag that specified the URL, for error messages
   /// @throws StoreFault `ADDRESS_UNUSABLE` if the address cannot be bound
-  private static <T> T openPort(URI url, String flag, PortSecurity security, Opening<T> opening) {
+  private static <T> T openPort(URI url, String flag, PortSecurity security, Opening<T> opener) {
 
     try {
-      return opening.open(address(url), security);
+      return opener.open(address(url), security);
     } catch (IOException refused) {
       throw new StoreFault(
           FaultCode.ADDRESS_UNUSABLE,
           "This member cannot listen on " + url,
-          reason(refused),
+          rootCauseMessage(refused),
           "Stop the process that uses the address, or set " + flag + " to another address.",
           refused);
     }
@@ -89,7 +89,7 @@ final class Listening {
     return new InetSocketAddress(wanted.host(), wanted.port());
   }
 
-  private static String reason(Throwable refused) {
+  private static String rootCauseMessage(Throwable refused) {
     Throwable root = refused;
     while (root.getCause() != null) {
       root = root.getCause();

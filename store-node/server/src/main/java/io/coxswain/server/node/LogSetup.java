@@ -70,7 +70,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
   /// Applies the logging configuration with asynchronous outputs, because a member's threads must
   /// not block on logging. Call [#stop] before the process exits.
-  static void applyQueued(NodeConfig.Logging logging) {
+  static void applyWithAsyncOutputs(NodeConfig.Logging logging) {
     apply(logging, true);
   }
 
@@ -98,18 +98,18 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             }
           });
     }
-    return await(CompletableFuture.allOf(flushes.toArray(CompletableFuture[]::new)));
+    return awaitWithTimeout(CompletableFuture.allOf(flushes.toArray(CompletableFuture[]::new)));
   }
 
   /// Prints a line on stderr, waiting at most [#FLUSH_SECONDS_MAX] seconds if stderr is blocked.
   static void printOnStderr(String line) {
     var _ =
-        await(
+        awaitWithTimeout(
             CompletableFuture.runAsync(
-                () -> System.err.println(line), PassingThreads.dedicated("stderr")));
+                () -> System.err.println(line), PassingThreads.newPlatformThreadExecutor("stderr")));
   }
 
-  private static boolean await(CompletableFuture<Void> written) {
+  private static boolean awaitWithTimeout(CompletableFuture<Void> written) {
     try {
       Uninterruptibles.getUninterruptibly(written, FLUSH_SECONDS_MAX, TimeUnit.SECONDS);
       return true;
@@ -131,10 +131,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
               .rotation()
               .filter(_ -> NodeConfig.Logging.isFile(output))
               .map(rotation -> rollingAppender(output, rotation))
-              .orElseGet(() -> appender(output));
+              .orElseGet(() -> createAppender(output));
       appender.setContext(context);
-      Layout<ILoggingEvent> layout = layout(context, logging.format());
-      appender.setEncoder(encoder(context, queued ? new Preformatted() : layout));
+      Layout<ILoggingEvent> layout = createLayout(context, logging.format());
+      appender.setEncoder(createEncoder(context, queued ? new Preformatted() : layout));
       appender.start();
       if (!appender.isStarted()) {
         throw new ConfigRefused(
@@ -146,7 +146,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
       root.addAppender(first);
     }
     root.setLevel(Level.WARN);
-    context.getLogger("io.coxswain").setLevel(level(logging.level()));
+    context.getLogger("io.coxswain").setLevel(toLogbackLevel(logging.level()));
   }
 
   private static Appender<ILoggingEvent> withQueue(
@@ -182,7 +182,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         .orElse("it cannot be opened");
   }
 
-  private static OutputStreamAppender<ILoggingEvent> appender(String output) {
+  private static OutputStreamAppender<ILoggingEvent> createAppender(String output) {
     if (NodeConfig.Logging.isFile(output)) {
       FileAppender<ILoggingEvent> file = new FileAppender<>();
       file.setFile(output);
@@ -229,7 +229,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   /// Compresses and deletes rotated files on a single thread. When files fill quickly, Logback's
   /// own threads race with each other and delete all of them.
   private static final class InTurn extends ContextBase {
-    private final ExecutorService thread = PassingThreads.sequential();
+    private final ExecutorService thread = PassingThreads.newSequentialExecutor();
 
     @Override
     public synchronized ExecutorService getAlternateExecutorService() {
@@ -237,7 +237,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
-  private static Layout<ILoggingEvent> layout(
+  private static Layout<ILoggingEvent> createLayout(
       LoggerContext context, NodeConfig.Logging.Format format) {
     Layout<ILoggingEvent> layout =
         switch (format) {
@@ -249,7 +249,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return layout;
   }
 
-  private static Encoder<ILoggingEvent> encoder(
+  private static Encoder<ILoggingEvent> createEncoder(
       LoggerContext context, Layout<ILoggingEvent> layout) {
     LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
     encoder.setContext(context);
@@ -258,7 +258,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return encoder;
   }
 
-  private static Level level(NodeConfig.Logging.Level level) {
+  private static Level toLogbackLevel(NodeConfig.Logging.Level level) {
     return switch (level) {
       case DEBUG -> Level.DEBUG;
       case INFO -> Level.INFO;

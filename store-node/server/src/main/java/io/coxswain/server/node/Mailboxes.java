@@ -37,7 +37,7 @@ public record Mailboxes(
 
   /// Creates small mailboxes for a warm-up member. Mailboxes preallocate their capacity, and the
   /// normal ones take 5 MiB.
-  static Mailboxes small(Lanes lanes) {
+  static Mailboxes withSmallCapacity(Lanes lanes) {
     return of(lanes, new Lanes.Bounds(1024, 1024, BOUNDS.turnMax()));
   }
 
@@ -47,18 +47,18 @@ public record Mailboxes(
 
   private static Mailboxes of(Lanes lanes, Lanes.Bounds bounds) {
     return new Mailboxes(
-        lanes.mailbox("lessor", bounds),
-        lanes.mailbox("watch", bounds),
-        lanes.mailbox("wal", bounds),
-        lanes.mailbox("flusher", bounds),
-        lanes.mailbox("compactor", bounds),
-        lanes.mailbox("disk-space", bounds),
-        lanes.mailbox("corruption", bounds),
-        lanes.mailbox("monitor", bounds),
-        lanes.mailbox("applier", bounds),
-        lanes.mailbox("pauses", SMALL_BOUNDS),
-        lanes.mailbox("tuner", SMALL_BOUNDS),
-        lanes.mailbox("health", SMALL_BOUNDS),
-        lanes.mailbox("consensus", bounds));
+        lanes.createMailbox("lessor", bounds),
+        lanes.createMailbox("watch", bounds),
+        lanes.createMailbox("wal", bounds),
+        lanes.createMailbox("flusher", bounds),
+        lanes.createMailbox("compactor", bounds),
+        lanes.createMailbox("disk-space", bounds),
+        lanes.createMailbox("corruption", bounds),
+        lanes.createMailbox("monitor", bounds),
+        lanes.createMailbox("applier", bounds),
+        lanes.createMailbox("pauses", SMALL_BOUNDS),
+        lanes.createMailbox("tuner", SMALL_BOUNDS),
+        lanes.createMailbox("health", SMALL_BOUNDS),
+        lanes.createMailbox("consensus", bounds));
   }
 }

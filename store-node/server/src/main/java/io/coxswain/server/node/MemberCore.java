@@ -113,7 +113,7 @@ public final class MemberCore {
     RecoveredMember recovered =
         RecoveredMember.recover(environment, lanes, config, log, watchers, outside);
     LaneFactory factory = new LaneFactory(environment, lanes, config, recovered, outside);
-    Hashes hashes = StateFlusher.hashes(lanes.flusher());
+    Hashes hashes = StateFlusher.asHashes(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();
     LeadershipNotifier notifier =
         new LeadershipNotifier(
@@ -152,7 +152,7 @@ public final class MemberCore {
             pacer,
             scheduler);
     watchers.connect(running.watches());
-    outside.peers().update(recovered.state().appliedMetadata().members());
+    outside.peers().updateMembers(recovered.state().appliedMetadata().members());
     lanes.lessor().start(lessor);
     lanes.watch().start(running.watches());
     lanes.log().start(factory.logWriter(log.log(), space));
@@ -177,7 +177,7 @@ public final class MemberCore {
   /// up, so clients must not wait for that. The flush lets it serve the same state after a restart.
   private static void serveLastState(Running running, Mailboxes lanes) {
     lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().appliedMetadata()));
-    running.monitor().caughtUp().complete(null);
+    running.monitor().whenCaughtUp().complete(null);
   }
 
   private static ReadyHandler readyHandler(

@@ -106,9 +106,9 @@ final class MemberMetrics {
   void bindMemory(Ledger memory, LongSupplier rocks) {
     MemoryPlan plan = memory.plan();
     var heap = ManagementFactory.getMemoryMXBean();
-    bindPart("heap", () -> heap.getHeapMemoryUsage().getUsed(), plan.heapBytes());
-    bindPart("direct", MemberMetrics::directBytes, plan.directBytes());
-    bindPart("rocksdb", rocks, plan.rocksBytes());
+    bindMemoryPart("heap", () -> heap.getHeapMemoryUsage().getUsed(), plan.heapBytes());
+    bindMemoryPart("direct", MemberMetrics::directBytes, plan.directBytes());
+    bindMemoryPart("rocksdb", rocks, plan.rocksBytes());
     metrics.registerCallback(MEMORY_PART_MAX, plan::reserveBytes, "reserve");
     metrics.registerCallback(MEMORY_PART_MAX, plan::limitBytes, "total");
     for (Share share : Share.values()) {
@@ -118,7 +118,7 @@ final class MemberMetrics {
     }
   }
 
-  private void bindPart(String part, LongSupplier taken, long bytesMax) {
+  private void bindMemoryPart(String part, LongSupplier taken, long bytesMax) {
     metrics.registerCallback(MEMORY_PART, taken::getAsLong, part);
     metrics.registerCallback(MEMORY_PART_MAX, () -> bytesMax, part);
   }
@@ -142,7 +142,7 @@ final class MemberMetrics {
       Supplier<Map<Long, LinkFigures>> links) {
     bindConsensus(core);
     bindState(core);
-    new TenantReport(core.state()).bind(metrics);
+    new TenantReport(core.state()).registerMetrics(metrics);
     bindFeatures(config.features());
     bindWatches(core);
     bindPeers(core, links);
@@ -170,7 +170,7 @@ final class MemberMetrics {
     metrics.registerCallback(IS_LEARNER, () -> oneIf(() -> consensus.view().learner()));
     metrics.registerCallback(PROPOSALS_COMMITTED, () -> consensus.view().commit());
     metrics.registerCallback(PROPOSALS_PENDING, () -> core.pending().requests().size());
-    metrics.registerCallback(PROPOSALS_FAILED, () -> core.pending().requests().failures());
+    metrics.registerCallback(PROPOSALS_FAILED, () -> core.pending().requests().failureCount());
     metrics.registerCallback(READ_INDEXES_FAILED, consensus::failedReads);
     metrics.registerCallback(SLOW_READ_INDEXES, consensus::slowReadRounds);
     metrics.registerCallback(HEARTBEATS_LATE, consensus::lateHeartbeats);
@@ -184,8 +184,8 @@ final class MemberMetrics {
                     toMap(
                         refusal -> List.of(refusal.getKey()),
                         refusal -> refusal.getValue().doubleValue())));
-    metrics.registerCallback(LEASES_RENEWED, core.lessor()::renewals);
-    metrics.registerCallback(LEASES_EXPIRED, core.lessor()::expirations);
+    metrics.registerCallback(LEASES_RENEWED, core.lessor()::renewalCount);
+    metrics.registerCallback(LEASES_EXPIRED, core.lessor()::expirationCount);
   }
 
   private void bindState(MemberCore.Running core) {
@@ -196,7 +196,7 @@ final class MemberMetrics {
     metrics.registerCallback(DB_SIZE_IN_USE, state::dbSizeBytes);
     metrics.registerCallback(CURRENT_REVISION, state::currentRevision);
     metrics.registerCallback(COMPACT_REVISION, state::compactedRevision);
-    metrics.registerCallback(KEYS, state::keys);
+    metrics.registerCallback(KEYS, state::keyCount);
     metrics.registerCallback(RANGES, state::rangeCount);
     metrics.registerCallback(SNAPSHOT_APPLYING, () -> oneIf(state::isReplacing));
     metrics.registerCallback(COMPACTED_KEYS, state.stats().compactedKeys()::sum);
@@ -242,14 +242,14 @@ final class MemberMetrics {
         () -> core.state().appliedMetadata().members().countInSiteOf(core.memberId()));
     metrics.registerMultiCallback(
         ACTIVE_PEERS,
-        () -> perPeer(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));
+        () -> samplesPerPeer(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));
     metrics.registerMultiCallback(DISCONNECTS, () -> this.links.disconnects(local));
     metrics.registerMultiCallback(
-        LINK_P99, () -> perPeer(links, List::of, link -> link.rttP99Nanos() / 1e9));
-    metrics.registerMultiCallback(LINK_LOSS, () -> perPeer(links, List::of, LinkFigures::loss));
+        LINK_P99, () -> samplesPerPeer(links, List::of, link -> link.rttP99Nanos() / 1e9));
+    metrics.registerMultiCallback(LINK_LOSS, () -> samplesPerPeer(links, List::of, LinkFigures::loss));
   }
 
-  private static Map<List<String>, Double> perPeer(
+  private static Map<List<String>, Double> samplesPerPeer(
       Supplier<Map<Long, LinkFigures>> links,
       Function<String, List<String>> labels,
       ToDoubleFunction<LinkFigures> value) {
@@ -266,10 +266,10 @@ final class MemberMetrics {
     bindSeconds(TIMING_HEARTBEAT, () -> timing.get().heartbeatNanos());
     bindSeconds(TIMING_ELECTION, () -> timing.get().electionNanos());
     bindSeconds(QUORUM_CONTACT, () -> meters.contact().currentGapNanos());
-    bindSeconds(QUORUM_CONTACT_PEAK, () -> meters.contact().figures().maxNanos());
-    bindSeconds(PAUSE_P999, () -> meters.pauses().figures().p999Nanos());
-    bindSeconds(PAUSE_MAX, () -> meters.pauses().figures().maxNanos());
-    bindSeconds(SYNC_P99, () -> meters.disk().figures().p99Nanos());
+    bindSeconds(QUORUM_CONTACT_PEAK, () -> meters.contact().peakStats().maxNanos());
+    bindSeconds(PAUSE_P999, () -> meters.pauses().pauseStats().p999Nanos());
+    bindSeconds(PAUSE_MAX, () -> meters.pauses().pauseStats().maxNanos());
+    bindSeconds(SYNC_P99, () -> meters.disk().fsyncStats().p99Nanos());
     bindSeconds(OLDEST_UNSYNCED, () -> meters.disk().oldestUnsyncedNanos());
   }
 

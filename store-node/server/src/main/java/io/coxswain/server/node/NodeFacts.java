@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Exposes this member's identity and current status to the client services.
 ///
-/// @param caughtUp completes when the member has caught up after its start, or that wait has timed
+/// @param whenCaughtUp completes when the member has caught up after its start, or that wait has timed
 ///     out; see `ClusterMonitor`
 record NodeFacts(
     long clusterId,
@@ -29,7 +29,7 @@ record NodeFacts(
     ConsensusLoop consensus,
     HealthMonitor monitor,
     AppliedState state,
-    CompletableFuture<Void> caughtUp,
+    CompletableFuture<Void> whenCaughtUp,
     DiskSpaceMonitor space,
     Pacer pacer)
     implements MemberFacts {
@@ -86,8 +86,8 @@ record NodeFacts(
   }
 
   @Override
-  public CompletableFuture<Void> caughtUp() {
-    return caughtUp;
+  public CompletableFuture<Void> whenCaughtUp() {
+    return whenCaughtUp;
   }
 
   @Override
@@ -101,7 +101,7 @@ record NodeFacts(
   }
 
   @Override
-  public long leasesOf(Tenant tenant) {
+  public long leaseCountOf(Tenant tenant) {
     return state.leaseCount(tenant);
   }
 
@@ -111,7 +111,7 @@ record NodeFacts(
   }
 
   @Override
-  public boolean diskIsLow() {
+  public boolean isDiskSpaceLow() {
     return space.isLow();
   }
 

@@ -84,11 +84,11 @@ public final class PeerClient implements PeerLinks {
 
   @Override
   public void drainIncoming() {
-    transport.afterReads(() -> consensus.offerUrgent(new ConsensusEvent.PeersRead()));
+    transport.runAfterPendingReads(() -> consensus.offerUrgent(new ConsensusEvent.PeersRead()));
   }
 
   @Override
-  public void update(MemberList members) {
+  public void updateMembers(MemberList members) {
     Map<Long, List<URI>> addresses = new HashMap<>();
     long index = members.index();
     if (!members.contains(memberId)) {
@@ -96,7 +96,7 @@ public final class PeerClient implements PeerLinks {
       addAddresses(known, addresses);
     }
     addAddresses(members, addresses);
-    transport.update(index, addresses);
+    transport.updateMembers(index, addresses);
   }
 
   private static void addAddresses(MemberList members, Map<Long, List<URI>> into) {
@@ -136,11 +136,11 @@ public final class PeerClient implements PeerLinks {
   /// The link measurements, for the admin service.
   List<Link> links() {
     return transport.linkStats().entrySet().stream()
-        .map(entry -> link(entry.getKey(), entry.getValue()))
+        .map(entry -> toLinkMessage(entry.getKey(), entry.getValue()))
         .toList();
   }
 
-  private static Link link(long id, LinkFigures figures) {
+  private static Link toLinkMessage(long id, LinkFigures figures) {
     return Link.newBuilder()
         .setMemberId(id)
         .setConnected(figures.connected())
@@ -162,8 +162,8 @@ public final class PeerClient implements PeerLinks {
   }
 
   @Override
-  public long logNeededAfter() {
-    return holds.neededAfter();
+  public long logRetentionIndex() {
+    return holds.retainAfterIndex();
   }
 
   @Override
@@ -172,7 +172,7 @@ public final class PeerClient implements PeerLinks {
   }
 
   @Override
-  public HealthLinks health() {
+  public HealthLinks healthLinks() {
     return transport;
   }
 

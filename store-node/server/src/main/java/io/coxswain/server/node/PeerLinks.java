@@ -26,10 +26,10 @@ interface PeerLinks {
 
   /// Returns the index after which the Raft log must be kept for members that catch up from a
   /// snapshot, or `Long.MAX_VALUE` if there are none.
-  long logNeededAfter();
+  long logRetentionIndex();
 
   /// Replaces the set of peers and their addresses.
-  void update(MemberList members);
+  void updateMembers(MemberList members);
 
   /// The members that have been connected continuously for `ReconfigCheck#HEALTHY_SECONDS`.
   Set<Long> stablyConnectedPeers();
@@ -48,5 +48,5 @@ interface PeerLinks {
   Deadlines deadlines();
 
   /// Returns the view of the peer connections that the health monitor uses.
-  HealthLinks health();
+  HealthLinks healthLinks();
 }

@@ -59,8 +59,8 @@ public final class PeerRequests implements PeerHandler {
             core.lessor(),
             core.membership(),
             core.hashes(),
-            core.tuner()::exchange,
-            core.levels()::support);
+            core.tuner()::exchangeTelemetry,
+            core.levels()::localFeatureSupport);
     level = () -> core.state().appliedMetadata().features().level();
   }
 
@@ -71,13 +71,13 @@ public final class PeerRequests implements PeerHandler {
   }
 
   /// Starts accepting all peer traffic, including Raft messages.
-  public void open(MemberCore.Running core) {
+  public void startServing(MemberCore.Running core) {
     startServingForwarded(core);
-    bootstrap.open(
+    bootstrap.attachRaftState(
         () -> core.consensus().view().term(),
         core.state()::appliedMetadata,
-        () -> core.levels().support().getDataFormat());
-    revertGuard.open(core.logAtStart(), () -> core.state().appliedMetadata().index());
+        () -> core.levels().localFeatureSupport().getDataFormat());
+    revertGuard.startChecking(core.logAtStart(), () -> core.state().appliedMetadata().index());
     consensus = core.consensusMailbox();
   }
 
@@ -106,7 +106,7 @@ public final class PeerRequests implements PeerHandler {
   }
 
   @Override
-  public void onGone(long peer) {
+  public void onPeerExited(long peer) {
     submit(new Input.PeerGone(peer));
   }
 
@@ -136,8 +136,8 @@ public final class PeerRequests implements PeerHandler {
   }
 
   @Override
-  public CompletableFuture<RecallReply> onRecall(RecallRequest request) {
-    return bootstrap.recall(request);
+  public CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request) {
+    return bootstrap.handleRecall(request);
   }
 
   @Override
@@ -166,7 +166,7 @@ public final class PeerRequests implements PeerHandler {
 
   @Override
   public void onOwnProgressReported(long peer, AppliedProgress progress) {
-    revertGuard.check(peer, progress);
+    revertGuard.checkPeerReport(peer, progress);
   }
 
   @Override

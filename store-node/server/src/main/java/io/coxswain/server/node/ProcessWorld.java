@@ -145,7 +145,7 @@ record ProcessWorld(
       throws IOException {
     if (settings.selfSigned().isPresent()) {
       new SelfSignedFiles(dataDisk, environment.clock())
-          .ensure(settings.own().orElseThrow(), settings.selfSigned().get());
+          .createIfMissing(settings.own().orElseThrow(), settings.selfSigned().get());
     }
     Optional<TlsContexts> tls =
         settings
@@ -155,7 +155,7 @@ record ProcessWorld(
     tls.ifPresent(contexts ->
         metrics.registerCallback(
             ServerMetric.CERTIFICATE_EXPIRES,
-            () -> contexts.expires().getEpochSecond(),
+            () -> contexts.certificateExpiry().getEpochSecond(),
             side.toString()));
     return tls;
   }

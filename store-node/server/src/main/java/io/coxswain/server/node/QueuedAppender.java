@@ -21,7 +21,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   private final Layout<ILoggingEvent> layout;
   private final Consumer<String> output;
-  private final Executor writer = PassingThreads.dedicated("log");
+  private final Executor writer = PassingThreads.newPlatformThreadExecutor("log");
   private final AtomicLong queuedChars = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
 

@@ -118,9 +118,9 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
-  public void onRole(Ready.RoleChange change, long nowNanos) {
-    observers.meters().campaigns().onRole(change, nowNanos);
-    observers.meters().stalls().onRole(change, nowNanos);
+  public void onRoleChange(Ready.RoleChange change, long nowNanos) {
+    observers.meters().campaigns().onRoleChange(change, nowNanos);
+    observers.meters().stalls().onRoleChange(change, nowNanos);
   }
 
   @Override
@@ -129,7 +129,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
-  public void onContactGap(long nanos) {
+  public void onQuorumContactGap(long nanos) {
     observers.meters().contact().observe(nanos);
   }
 }

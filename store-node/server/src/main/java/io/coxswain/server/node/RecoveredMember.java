@@ -81,7 +81,7 @@ record RecoveredMember(
                 largeEntry),
             MemberCore.configuredTiming(config.timing()));
     StartupChecks.requireStateReachesWal(state.appliedMetadata(), log.snapshot());
-    largeEntry.retry(state, from -> wal.log().read(from, RETRY_READ_BYTES));
+    largeEntry.retryMarkedEntry(state, from -> wal.log().read(from, RETRY_READ_BYTES));
     StartupChecks.requireNotRemoved(state.appliedMetadata(), memberId);
     return new RecoveredMember(
         memberId,

@@ -101,7 +101,7 @@ public final class RestoreCommand {
 
   private static Restore.Restored stage(
       Disk.File source, Path root, Path dataDir, RestoreConfig config) throws IOException {
-    try (Cancellation cancellation = Cancellation.onShutdown();
+    try (Cancellation cancellation = Cancellation.installShutdownHook();
         Directories directories = Directories.openForStaging(root)) {
       Disk disk = directories.disk();
       Layouts.requireSwappable(disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be staged");
@@ -110,15 +110,15 @@ public final class RestoreCommand {
       try {
         Disk.File guarded =
             disk.exists(DataLayout.MEMBER)
-                ? StagingSpace.guard(source, disk, "The snapshot")
+                ? StagingSpace.withSpaceCheck(source, disk, "The snapshot")
                 : source;
         restored =
             restore(
-                new ObservedFile(guarded, _ -> cancellation.check()),
+                new ObservedFile(guarded, _ -> cancellation.throwIfRequested()),
                 new FileDisk(dataDir),
                 dataDir,
                 config);
-        cancellation.check();
+        cancellation.throwIfRequested();
       } catch (IOException | RuntimeException failed) {
         if (cancellation.isRequested()) {
           StagedRestore.discard(disk, config.stage());
@@ -142,7 +142,7 @@ public final class RestoreCommand {
       Restore.Restored restored =
           new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
               .run(Restore.Request.of(withProgress(source), config));
-      new WalOwner(disk).mark(new SystemRandomness());
+      new WalOwner(disk).writeOwnerFiles(new SystemRandomness());
       return restored;
     }
   }
@@ -157,7 +157,7 @@ public final class RestoreCommand {
         bytes -> {
           if (progress.advance(bytes)) {
             LOG.atInfo()
-                .addKeyValue("percent", Math.min(99, 100 * progress.done() / total))
+                .addKeyValue("percent", Math.min(99, 100 * progress.workDone() / total))
                 .log("still restoring the snapshot");
           }
         });

@@ -29,7 +29,7 @@ final class StagingSpace implements ObservedFile.Observer {
   ///
   /// @param name describes the source in the error message
   /// @throws StoreFault `RESTORE_REFUSED` if the disk has no space for data of the file's size
-  static Disk.File guard(Disk.File source, Disk disk, String name) throws IOException {
+  static Disk.File withSpaceCheck(Disk.File source, Disk disk, String name) throws IOException {
     StagingSpace space =
         new StagingSpace(disk, "%s of %d MiB".formatted(name, Math.ceilDiv(source.size(), MIB)));
     space.requireFreeSpace(source.size());

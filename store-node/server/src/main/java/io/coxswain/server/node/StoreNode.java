@@ -110,7 +110,7 @@ public final class StoreNode {
       throws InterruptedException {
     Path dataDir = Path.of(config.dataDir()).toAbsolutePath();
     ThreadLanes.UncaughtFailure inLane =
-        DamageHandling.recordingHandler(new DamageMarker(new FileDisk(dataDir)), fatal);
+        DamageHandling.withDamageRecording(new DamageMarker(new FileDisk(dataDir)), fatal);
     try {
       EtcdStart.convertIfNeeded(dataDir, config);
       return start(
@@ -137,7 +137,7 @@ public final class StoreNode {
             .log()
             .close();
       }
-      return start(world, dataDir, config, fatal, () -> {}).core.monitor().published();
+      return start(world, dataDir, config, fatal, () -> {}).core.monitor().whenAttributesPublished();
     } finally {
       resources.onClose(world.lanes());
     }
@@ -158,7 +158,7 @@ public final class StoreNode {
     var _ = new FormatFile(environment.disk()).read();
     WalOwner owner = new WalOwner(environment.disk());
     owner.check();
-    new DamageMarker(environment.disk()).recheck(world.stores()::recheck);
+    new DamageMarker(environment.disk()).clearIfStoreIsIntact(world.stores()::verifyAndRecordDamage);
     NodeConfig config = discoverIfNeeded(given, environment.disk());
     new QuorumRecovery(
             environment.disk(),
@@ -176,15 +176,15 @@ public final class StoreNode {
     plan = new RemotePeers(transport).awaitAdmission(plan);
 
     Mailboxes mailboxes =
-        world.scratch() ? Mailboxes.small(world.lanes()) : Mailboxes.of(world.lanes());
+        world.scratch() ? Mailboxes.withSmallCapacity(world.lanes()) : Mailboxes.of(world.lanes());
     DamagedSnapshots damage =
         new DamagedSnapshots(
             world.stores()::verifyCheckpoint,
             new LeadershipRequests(mailboxes.consensus())::stepDown);
     world
         .memberMetrics()
-        .bindDamage(damage::corruptCount, () -> world.stores().damage().isPresent());
-    peerRequests.setDamageCheck(() -> world.stores().damage().isPresent());
+        .bindDamage(damage::corruptCount, () -> world.stores().knownDamage().isPresent());
+    peerRequests.setDamageCheck(() -> world.stores().knownDamage().isPresent());
     PeerClient peers =
         new PeerClient(
             plan.identity().memberId(),
@@ -197,7 +197,7 @@ public final class StoreNode {
             mailboxes);
     WriteAheadLog.Opened log = plan.open();
     storage.onClose(log.log());
-    owner.mark(environment.randomness());
+    owner.writeOwnerFiles(environment.randomness());
     Late<ClientServer> clients = new Late<>("the client side");
     MemberCore.Running core =
         MemberCore.start(
@@ -215,7 +215,7 @@ public final class StoreNode {
     world.resources().onClose(loops);
     clients.set(clientServer(world, config, core, peers, network.admin(), loops));
     world.resources().onClose(() -> clients.get().close(Duration.ZERO));
-    clients.get().open(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
+    clients.get().openPorts(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
     return new StoreNode(world, loops, core, clients.get(), peers);
   }
 
@@ -251,10 +251,10 @@ public final class StoreNode {
       throws InterruptedException {
     if (config.features().checks().initial()) {
       peerRequests.startServingForwarded(core);
-      InitialCorruptionCheck.require(
-          core.memberId(), core.corruption().compare(0), deadlines.request());
+      InitialCorruptionCheck.requireMatchingHashes(
+          core.memberId(), core.corruption().compare(0), deadlines.requestTimeout());
     }
-    peerRequests.open(core);
+    peerRequests.startServing(core);
   }
 
   private static ClientServer clientServer(
@@ -293,7 +293,7 @@ public final class StoreNode {
 
   private static Exports startExportLane(
       ProcessWorld world, NodeConfig config, MemberCore.Running core) {
-    Lanes.Unstarted<Runnable> mailbox = world.lanes().mailbox("export", EXPORTS);
+    Lanes.Unstarted<Runnable> mailbox = world.lanes().createMailbox("export", EXPORTS);
     ExportLane lane =
         new ExportLane(
             mailbox,
@@ -330,7 +330,7 @@ public final class StoreNode {
             core.consensus(),
             core.health(),
             core.state(),
-            core.monitor().caughtUp(),
+            core.monitor().whenCaughtUp(),
             core.space(),
             core.pacer()),
         core.scheduler(),
@@ -357,7 +357,7 @@ public final class StoreNode {
   }
 
   /// Creates the JIT warm-up, which matches this member's configuration and yields to its load.
-  WarmUp warmUp(NodeConfig config) {
+  WarmUp createWarmUp(NodeConfig config) {
     LongSupplier requests =
         () ->
             core.state().appliedMetadata().index()
@@ -377,13 +377,13 @@ public final class StoreNode {
             core.memberId(),
             () -> core.consensusMailbox().offer(new ConsensusEvent.Feed(new Input.Campaign())),
             clock.nanoTime());
-    while (election.check(
+    while (election.campaignIfDue(
         core.consensus().view(),
         Maps.transformValues(peers.linkStats(), LinkFigures::connected),
         clock.nanoTime())) {
       Thread.sleep(LINK_POLL_MILLIS);
     }
-    core.monitor().published().get();
+    core.monitor().whenAttributesPublished().get();
   }
 
   /// Adds the process metrics to `/metrics`. It takes tens of milliseconds.
@@ -403,7 +403,7 @@ public final class StoreNode {
     if (removed) {
       core.requests().failInFlight();
     }
-    clients.close(peers.deadlines().drain(removed && core.membership().wasAskedToRemoveItself()));
+    clients.close(peers.deadlines().drainTimeout(removed && core.membership().wasAskedToRemoveItself()));
     world.lanes().close();
     peers.close();
     loops.close();
@@ -415,7 +415,7 @@ public final class StoreNode {
     try {
       core.leadership()
           .stepDown(MemberId.NONE)
-          .get(peers.deadlines().leaderTransferAtStop().toMillis(), TimeUnit.MILLISECONDS);
+          .get(peers.deadlines().shutdownTransferTimeout().toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException notInTime) {
       LOG.warn("leader transfer timed out; the remaining members will elect a leader");
     } catch (InterruptedException stopNow) {

@@ -38,17 +38,17 @@ record TenantReport(AppliedState state) {
         .build();
   }
 
-  void bind(Metrics metrics) {
-    metrics.registerMultiCallback(LimitMetric.TENANT_USAGE, () -> samples(TenantUsage::getUsed));
+  void registerMetrics(Metrics metrics) {
+    metrics.registerMultiCallback(LimitMetric.TENANT_USAGE, () -> usageSamples(TenantUsage::getUsed));
     metrics.registerMultiCallback(
-        LimitMetric.TENANT_REJECTED, () -> samples(TenantUsage::getRejected));
+        LimitMetric.TENANT_REJECTED, () -> usageSamples(TenantUsage::getRejected));
     metrics.registerMultiCallback(
-        LimitMetric.TENANT_WOULD_REJECT, () -> samples(TenantUsage::getWouldReject));
-    metrics.registerMultiCallback(LimitMetric.TENANT_LIMIT, this::limits);
-    metrics.registerMultiCallback(LimitMetric.TENANT_WEIGHT, this::weights);
+        LimitMetric.TENANT_WOULD_REJECT, () -> usageSamples(TenantUsage::getWouldReject));
+    metrics.registerMultiCallback(LimitMetric.TENANT_LIMIT, this::limitSamples);
+    metrics.registerMultiCallback(LimitMetric.TENANT_WEIGHT, this::weightSamples);
   }
 
-  private Map<List<String>, Double> samples(ToDoubleFunction<TenantUsage> value) {
+  private Map<List<String>, Double> usageSamples(ToDoubleFunction<TenantUsage> value) {
     Map<List<String>, Double> samples = new HashMap<>();
     for (TenantStatus status : statuses()) {
       for (TenantResource resource : TenantResource.values()) {
@@ -70,7 +70,7 @@ record TenantReport(AppliedState state) {
     };
   }
 
-  private Map<List<String>, Double> limits() {
+  private Map<List<String>, Double> limitSamples() {
     Map<List<String>, Double> samples = new HashMap<>();
     for (Tenant tenant : state.tenantSpace().tenants().all()) {
       for (TenantResource resource : TenantResource.values()) {
@@ -83,7 +83,7 @@ record TenantReport(AppliedState state) {
     return samples;
   }
 
-  private Map<List<String>, Double> weights() {
+  private Map<List<String>, Double> weightSamples() {
     Map<List<String>, Double> samples = new HashMap<>();
     for (Tenant tenant : state.tenantSpace().tenants().all()) {
       String mode = tenant.getMode() == TenantMode.TENANT_MODE_OBSERVE ? "observe" : "enforce";

@@ -98,7 +98,7 @@ public final class ToolSupport {
   }
 
   /// Loads a snapshot file into RocksDB; see [Replica.Loader].
-  public static Replica load(Path file, Path directory) throws IOException {
+  public static Replica loadSnapshot(Path file, Path directory) throws IOException {
     MemoryPlan memory = ProcessWorld.memoryPlan();
     new FileDisk(directory).createDirectories("");
     Closer resources = Closer.create();

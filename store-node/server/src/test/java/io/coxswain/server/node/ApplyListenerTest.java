@@ -89,12 +89,12 @@ class ApplyListenerTest {
     public void sendSnapshot(Ready.SnapshotRequest request) {}
 
     @Override
-    public long logNeededAfter() {
+    public long logRetentionIndex() {
       return Long.MAX_VALUE;
     }
 
     @Override
-    public void update(MemberList members) {}
+    public void updateMembers(MemberList members) {}
 
     @Override
     public Set<Long> stablyConnectedPeers() {
@@ -102,7 +102,7 @@ class ApplyListenerTest {
     }
 
     @Override
-    public HealthLinks health() {
+    public HealthLinks healthLinks() {
       throw new UnsupportedOperationException();
     }
 

@@ -222,7 +222,7 @@ class DataDirectoryRulesTest {
       file.sync();
     }
     disk.syncDirectory("member/incoming");
-    home.adopt("member/incoming", INSTALLED);
+    home.adoptSnapshot("member/incoming", INSTALLED);
   }
 
   /// A flush that failed may have written anything: what the log then let go of would be nowhere.

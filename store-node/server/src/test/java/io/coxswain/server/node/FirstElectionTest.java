@@ -13,7 +13,7 @@ class FirstElectionTest {
   private final FirstElection election = new FirstElection(5, () -> campaigns++, 0);
 
   private boolean check(long term, Map<Long, Boolean> connected, long millis) {
-    return election.check(
+    return election.campaignIfDue(
         new ConsensusView(RoleKind.FOLLOWER, term, 0, 3, 0, 0, 1_000_000_000, false),
         connected,
         millis * 1_000_000);

@@ -230,7 +230,7 @@ class HostileClientsIT {
   @Test
   void anEvictedWaiterGetsAnErrorAndLeavesNoKey() throws Exception {
     FairPool pool = pool("waiting_calls");
-    FairPool.Reservation ballast = pool.open(Holder.user("alice"), () -> {});
+    FairPool.Reservation ballast = pool.newReservation(Holder.user("alice"), () -> {});
     assertThat(ballast.tryResize(pool.capacity() - (24 << 10))).isTrue();
     try {
       Answering waiter = call(grpc("v3lockpb.Lock/Lock"), "{name: <a/e>, lease: 2}").apply(alice);
@@ -279,14 +279,14 @@ class HostileClientsIT {
   private void flood(String poolName, String user, Function<H2Client, Answering> call)
       throws Exception {
     FairPool pool = pool(poolName);
-    long rejected = pool.rejected();
-    FairPool.Reservation ballast = pool.open(Holder.user(user), () -> {});
+    long rejected = pool.rejectionCount();
+    FairPool.Reservation ballast = pool.newReservation(Holder.user(user), () -> {});
     assertThat(ballast.tryResize(pool.capacity() - HEADROOM_BYTES)).isTrue();
     try (H2Client hostile = connect(user, false)) {
       for (int i = 0; i < FLOOD_CALLS; i++) {
         var _ = call.apply(hostile);
       }
-      POLLER.until(poolName + " to reject a call", () -> pool.rejected() > rejected);
+      POLLER.until(poolName + " to reject a call", () -> pool.rejectionCount() > rejected);
       assertBobIsServed();
     } finally {
       ballast.release();

@@ -36,7 +36,7 @@ class StagingSpaceTest {
   void refusesASnapshotThatWouldNotFit() throws IOException {
     freeMib = 22;
     try (Disk.File snapshot = snapshot()) {
-      assertThatThrownBy(() -> StagingSpace.guard(snapshot, disk, "It"))
+      assertThatThrownBy(() -> StagingSpace.withSpaceCheck(snapshot, disk, "It"))
           .isInstanceOf(StoreFault.class)
           .hasMessageContainingAll("3 MiB cannot be staged", "22 MiB free", "needs 20 MiB");
     }
@@ -56,7 +56,7 @@ class StagingSpaceTest {
   @Test
   void stopsWhenTheDiskFillsUpDuringTheRestore() throws IOException {
     freeMib = 23;
-    try (Disk.File guarded = StagingSpace.guard(snapshot(), disk, "It")) {
+    try (Disk.File guarded = StagingSpace.withSpaceCheck(snapshot(), disk, "It")) {
       freeMib = 20;
       assertThat(guarded.read(0, ByteBuffer.allocate(MIB))).isEqualTo(MIB);
       freeMib = 19;

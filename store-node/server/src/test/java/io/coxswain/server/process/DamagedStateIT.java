@@ -143,7 +143,7 @@ class DamagedStateIT {
     member.stop();
     try (RocksStateStores stores = new RocksStateStores(member.data(), MemoryBudget.DEFAULT);
         StateStore store =
-            stores.open(new StateDirectory(new FileDisk(member.data())).find().orElseThrow())) {
+            stores.open(new StateDirectory(new FileDisk(member.data())).findCurrent().orElseThrow())) {
       store.compact();
     }
     List<Path> tables = DamagedTables.largeIn(member.data());

@@ -63,7 +63,7 @@ public final class SimulatedLanes implements Lanes {
   }
 
   @Override
-  public <E> Unstarted<E> mailbox(String name, Bounds bounds) {
+  public <E> Unstarted<E> createMailbox(String name, Bounds bounds) {
     Running<E> running = new Running<>(name, bounds);
     all.add(running);
     return running;

@@ -58,8 +58,8 @@ public final class Agent {
     this.shipping =
         policy.shipsLog()
             ? List.of(
-                new Worker(() -> writer().shipper.read(), READ_PAUSE_MAX),
-                new Worker(this::upload, UPLOAD_PAUSE_MAX))
+                new Worker(() -> getOrCreateWriter().shipper.read(), READ_PAUSE_MAX),
+                new Worker(this::uploadLog, UPLOAD_PAUSE_MAX))
             : List.of();
     this.workers =
         Stream.concat(
@@ -67,7 +67,7 @@ public final class Agent {
             .toList();
   }
 
-  private synchronized ArchiveWriter writer() throws IOException {
+  private synchronized ArchiveWriter getOrCreateWriter() throws IOException {
     ArchiveWriter current = writer;
     if (current == null) {
       current = new ArchiveWriter(parts, policy, chooser.choose(), requests, failedVerifications);
@@ -76,7 +76,7 @@ public final class Agent {
     return current;
   }
 
-  private Duration upload() throws IOException {
+  private Duration uploadLog() throws IOException {
     ArchiveWriter current = writer;
     return current == null ? IDLE_PAUSE : current.shipper.upload();
   }
@@ -84,12 +84,12 @@ public final class Agent {
   /// Runs one step of the snapshot thread. Only this thread replaces the writer, and only after the
   /// old writer's last segment is stored, so two writers are never active at once.
   private Duration stepSnapshots() throws IOException {
-    ArchiveWriter current = writer();
+    ArchiveWriter current = getOrCreateWriter();
     if (current.guard.hasRefused() && current.shipper.isDrained()) {
-      current.abandon();
+      current.discardPendingSnapshot();
       writer = null;
     }
-    return writer().step();
+    return getOrCreateWriter().step();
   }
 
   /// @param fatal called when an error terminates a worker thread
@@ -99,7 +99,7 @@ public final class Agent {
 
   /// Returns the step that each worker thread repeats, so that a simulation can run without
   /// threads.
-  public List<Supplier<Duration>> steps() {
+  public List<Supplier<Duration>> workerSteps() {
     return workers.stream().<Supplier<Duration>>map(worker -> worker::step).toList();
   }
 
@@ -116,15 +116,15 @@ public final class Agent {
   }
 
   /// Requests one backup, whose manifest will record `name`. Idempotent.
-  public void request(String name) {
+  public void requestBackup(String name) {
     if (requests.size() < REQUESTS_MAX) {
       requests.addIfAbsent(name);
     }
   }
 
   /// The number of failed attempts since the agent started.
-  long failures() {
-    return workers.stream().mapToLong(Worker::failures).sum() + failedVerifications.get();
+  long failureCount() {
+    return workers.stream().mapToLong(Worker::failureCount).sum() + failedVerifications.get();
   }
 
   public AgentReport report() {
@@ -139,9 +139,9 @@ public final class Agent {
         .forEach(report::addProblems);
     ArchiveWriter current = writer;
     if (current == null) {
-      chooser.describe(report);
+      chooser.fillReport(report);
     } else {
-      current.describe(report);
+      current.fillReport(report);
     }
     // The report is served without authentication, and the entry hashes would let a reader confirm
     // a guessed value.

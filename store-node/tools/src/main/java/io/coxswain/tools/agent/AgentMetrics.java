@@ -50,7 +50,7 @@ public final class AgentMetrics {
     registerGauge(
         "shipping", "1 if archiving of the Raft log is enabled.", _ -> policy.shipsLog() ? 1 : 0);
     registerGauge("paused", "1 if backups are paused.", _ -> policy.paused() ? 1 : 0);
-    FunctionCounter.builder("coxswain_backup_failures", agent, Agent::failures)
+    FunctionCounter.builder("coxswain_backup_failures", agent, Agent::failureCount)
         .description("Failed attempts to read, upload or verify backup data.")
         .register(registry);
   }

@@ -43,7 +43,7 @@ final class ArchiveChooser {
   /// @throws OtherHistory if a new archive is needed at feature level 1, because the previous
   ///     release would not find that archive
   Choice choose() throws IOException {
-    candidates = parts.archives().of(parts.clusterId()).stream().map(this::cachedInstance).toList();
+    candidates = parts.archives().listForCluster(parts.clusterId()).stream().map(this::cachedInstance).toList();
     OtherHistory newest = null;
     for (Archive archive : candidates.reversed()) {
       try {
@@ -107,7 +107,7 @@ final class ArchiveChooser {
 
   /// Fills in the report before an archive is chosen, so that an agent that starts during an outage
   /// still reports the restorable backups.
-  void describe(AgentReport.Builder report) {
+  void fillReport(AgentReport.Builder report) {
     Listing listing = unconfirmed;
     if (listing == null) {
       report.setLocation(parts.archives().get(parts.clusterId(), 1).location());

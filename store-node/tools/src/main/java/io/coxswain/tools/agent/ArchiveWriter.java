@@ -46,17 +46,17 @@ final class ArchiveWriter {
   }
 
   /// Drops a snapshot that is not stored yet. Only the thread that calls [#step] may call this.
-  void abandon() throws IOException {
-    snapshots.abandon();
+  void discardPendingSnapshot() throws IOException {
+    snapshots.discardPendingSnapshot();
   }
 
-  synchronized void describe(AgentReport.Builder report) {
+  synchronized void fillReport(AgentReport.Builder report) {
     report.setLocation(archive.location());
     if (guard.hasRefused()) {
       return; // The backups of a refused archive cannot restore this cluster.
     }
-    snapshots.describe(report);
-    verifier.describe(report);
+    snapshots.fillReport(report);
+    verifier.fillReport(report);
     if (report.getBackupsCount() > 0) {
       Manifest newest = report.getBackupsList().getLast();
       lastRestorable =

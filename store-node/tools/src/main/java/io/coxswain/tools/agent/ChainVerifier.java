@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Replays the newest snapshot and the Raft log after it, and compares the result with the
-/// cluster's `HashKV`. One thread calls [#step]; any thread may call [#describe].
+/// cluster's `HashKV`. One thread calls [#step]; any thread may call [#fillReport].
 ///
 /// Verification runs when the agent starts, shortly before each scheduled snapshot (when the log to
 /// replay is longest), and at least daily.
@@ -77,18 +77,18 @@ final class ChainVerifier {
     this.failures = failures;
   }
 
-  void describe(AgentReport.Builder report) {
+  void fillReport(AgentReport.Builder report) {
     Optional.ofNullable(verifiedAt).map(Times::toTimestamp).ifPresent(report::setChainVerifiedAt);
     Optional.ofNullable(problem).ifPresent(report::addProblems);
   }
 
   void step() throws IOException {
-    Manifest base = snapshots.baseOfLog().orElse(null);
+    Manifest base = snapshots.baseSnapshotForLog().orElse(null);
     if (base == null || (attempt != null && !attempt.base().equals(base))) {
       attempt = null;
     }
     if (base != null && attempt == null && isDue(base)) {
-      begin(base);
+      beginAttempt(base);
     }
     Attempt ready = attempt;
     if (ready != null && shipper.storedIndex() >= ready.cluster().index()) {
@@ -112,12 +112,12 @@ final class ChainVerifier {
     return (last.isBefore(late) && !now.isBefore(late)) || !now.isBefore(last.plus(INTERVAL_MAX));
   }
 
-  private void begin(Manifest base) throws IOException {
+  private void beginAttempt(Manifest base) throws IOException {
     unfinished = true;
     notBefore = parts.clock().instant().plus(RETRY_AFTER);
     try {
-      Source.Hash cluster = parts.source().hash();
-      var _ = guard.check();
+      Source.Hash cluster = parts.source().hashKeys();
+      var _ = guard.checkHistory();
       attempt = new Attempt(base, cluster);
     } catch (StatusRuntimeException membersFailed) {
       recordInconclusive(Problem.Kind.MEMBERS, Failures.describe(membersFailed));
@@ -126,24 +126,24 @@ final class ChainVerifier {
 
   private void verify(Manifest base, Source.Hash cluster) {
     try {
-      Optional<HashKVResponse> found = replay.hashAt(base, cluster.index(), snapshots::isUrgent);
+      Optional<HashKVResponse> found = replay.hashAt(base, cluster.index(), snapshots::needsUrgentSnapshot);
       if (found.isPresent()) {
-        compare(base, found.get(), cluster.keys());
+        compareHashes(base, found.get(), cluster.keys());
       }
     } catch (StorageFailure storageFailed) {
       recordInconclusive(Problem.Kind.STORAGE, Failures.describe(storageFailed));
     } catch (IOException | RuntimeException unusable) {
-      fail(base, Failures.describe(unusable));
+      recordFailure(base, Failures.describe(unusable));
     }
   }
 
-  private void compare(Manifest base, HashKVResponse replayed, HashKVResponse cluster) {
+  private void compareHashes(Manifest base, HashKVResponse replayed, HashKVResponse cluster) {
     boolean sameRevision = replayed.getHashRevision() == cluster.getHashRevision();
     if (sameRevision && replayed.getCompactRevision() < cluster.getCompactRevision()) {
       recordInconclusive(
           Problem.Kind.OTHER, "the cluster was compacted while it computed its hash");
     } else if (!sameRevision || replayed.getHash() != cluster.getHash()) {
-      fail(
+      recordFailure(
           base,
           "the replayed state differs from the cluster's at revision %d; compare the members with etcdctl endpoint hashkv"
               .formatted(cluster.getHashRevision()));
@@ -162,10 +162,10 @@ final class ChainVerifier {
     }
   }
 
-  private void fail(Manifest base, String cause) {
+  private void recordFailure(Manifest base, String cause) {
     snapshots.markVerificationFailed(base);
     notBefore = parts.clock().instant().plus(AFTER_FAILURE.after(++failedInARow));
-    report(
+    reportProblem(
         Problem.Kind.OTHER,
         "backup %s and the Raft log after it failed verification, so the agent takes a new snapshot: %s"
             .formatted(base.getId(), cause));
@@ -176,11 +176,11 @@ final class ChainVerifier {
     boolean outage = kind == Problem.Kind.MEMBERS && !guard.lastReadSucceeded();
     if (!outage && ++inconclusiveInARow >= INCONCLUSIVE_MAX) {
       notBefore = parts.clock().instant().plus(AFTER_FAILURE.first());
-      report(kind, "the newest backup and the Raft log after it cannot be verified: " + cause);
+      reportProblem(kind, "the newest backup and the Raft log after it cannot be verified: " + cause);
     }
   }
 
-  private void report(Problem.Kind kind, String message) {
+  private void reportProblem(Problem.Kind kind, String message) {
     failures.incrementAndGet();
     problem = Problem.newBuilder().setKind(kind).setMessage(message).build();
     LOG.atWarn().addKeyValue("reason", message).log("the verification of a backup failed");

@@ -55,7 +55,7 @@ public final class GrpcSource implements Source, AutoCloseable {
   }
 
   private ReadLogResponse readLog(Channel member, long fromIndex) throws IOException {
-    ReadLogResponse response = LogReader.request(fromIndex, READ_TIMEOUT).on(member);
+    ReadLogResponse response = LogReader.request(fromIndex, READ_TIMEOUT).execute(member);
     if (clusterId != 0 && response.getClusterId() != clusterId) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
@@ -68,17 +68,17 @@ public final class GrpcSource implements Source, AutoCloseable {
   }
 
   @Override
-  public Hash hash() throws IOException {
+  public Hash hashKeys() throws IOException {
     try (Connection connection = newConnection()) {
       ReadLogResponse position = newReader(connection).readPreferringFollower(0);
       return new Hash(
           position.getAppliedIndex(),
-          MemberCall.freshHash(position.getRevision(), HASH_TIMEOUT).on(connection.channel()));
+          MemberCall.freshHash(position.getRevision(), HASH_TIMEOUT).execute(connection.channel()));
     }
   }
 
   @Override
-  public HashKVResponse snapshot(OutputStream file) throws IOException {
+  public HashKVResponse saveSnapshot(OutputStream file) throws IOException {
     try (Connection connection = newConnection()) {
       long revision = newReader(connection).readPreferringFollower(0).getRevision();
       // Start the hash and the snapshot together: a compaction between them would make the hashes

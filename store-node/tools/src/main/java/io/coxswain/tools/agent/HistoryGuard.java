@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Checks that the cluster's history is a continuation of the one in an archive. Once a check has
 /// refused the archive, all later checks fail too.
 ///
-/// Only one thread may call [#read]; the other methods are thread-safe.
+/// Only one thread may call [#readLog]; the other methods are thread-safe.
 final class HistoryGuard {
   /// If the pause between two reads exceeds this, the entries are compared with the archive again.
   /// Within this time, a cluster cannot be replaced and catch up without causing a failed read.
@@ -64,11 +64,11 @@ final class HistoryGuard {
   /// either by the incarnation ID or by matching last entries.
   ///
   /// @param endOfLog the last index that follows the backup without a gap
-  boolean confirms(Manifest backup, long endOfLog) {
+  boolean isBackupConfirmed(Manifest backup, long endOfLog) {
     return backup.getIncarnation() != 0 || confirmedIndex == endOfLog;
   }
 
-  /// Whether the latest [#read] completed successfully. This is false while a read is in progress.
+  /// Whether the latest [#readLog] completed successfully. This is false while a read is in progress.
   boolean lastReadSucceeded() {
     return !lastRead.equals(Instant.EPOCH);
   }
@@ -87,10 +87,10 @@ final class HistoryGuard {
   /// Calls [Source#read] and checks the returned position against the archive. Comparing entries
   /// takes several requests, so that happens only after a failed read, a long pause or a change of
   /// the incarnation ID.
-  ReadLogResponse read(long fromIndex) throws IOException {
+  ReadLogResponse readLog(long fromIndex) throws IOException {
     Instant previous = lastRead;
     lastRead = Instant.EPOCH;
-    ArchiveEnd known = end();
+    ArchiveEnd known = archiveEnd();
     ReadLogResponse response = source.read(fromIndex);
     checkPosition(known, response);
     if (Duration.between(previous, clock.instant()).abs().compareTo(UNCHECKED_PAUSE_MAX) > 0
@@ -102,8 +102,8 @@ final class HistoryGuard {
   }
 
   /// Checks the cluster's position and entries against the archive, and returns the position.
-  ReadLogResponse check() throws IOException {
-    ArchiveEnd known = end();
+  ReadLogResponse checkHistory() throws IOException {
+    ArchiveEnd known = archiveEnd();
     ReadLogResponse position = source.probe(0);
     checkPosition(known, position);
     var _ = checkEntries(known);
@@ -113,7 +113,7 @@ final class HistoryGuard {
   /// The digest of the members' entries up to an applied index.
   LogDigest digestAt(long index) throws IOException {
     LogDigest digest = log.digestAt(index);
-    var _ = check();
+    var _ = checkHistory();
     return digest;
   }
 
@@ -122,22 +122,22 @@ final class HistoryGuard {
     try {
       archive.requireKnownFormat();
     } catch (FormatTooNew tooNew) {
-      throw refuse(tooNew);
+      throw refuseArchive(tooNew);
     }
     long incarnation = end.get().incarnation();
     if (incarnation != 0 && !Set.of(incarnation).containsAll(ArchiveEnd.incarnations(backups))) {
-      throw refuse(new OtherHistory(archive, "it has a snapshot of another incarnation"));
+      throw refuseArchive(new OtherHistory(archive, "it has a snapshot of another incarnation"));
     }
   }
 
   /// Moves the known end of the archive forward to a position that the cluster has reached.
-  void advance(ArchiveEnd position) {
+  void advanceEnd(ArchiveEnd position) {
     end.updateAndGet(known -> known.merge(position));
   }
 
   /// Returns the archive's end. Call this before sending a request, because another thread may
   /// advance the end past the position in the response.
-  private ArchiveEnd end() throws IOException {
+  private ArchiveEnd archiveEnd() throws IOException {
     requireNoRefusal();
     return end.get();
   }
@@ -145,23 +145,23 @@ final class HistoryGuard {
   private void checkPosition(ArchiveEnd known, ReadLogResponse cluster) throws IOException {
     FormatTooNew.check("the cluster", Integer.toUnsignedLong(cluster.getFormat()));
     if (known.incarnation() != 0 && cluster.getIncarnation() != known.incarnation()) {
-      throw refuse(new OtherHistory(archive, "its incarnation ID differs"));
+      throw refuseArchive(new OtherHistory(archive, "its incarnation ID differs"));
     }
     if (cluster.getAppliedIndex() < known.index() || cluster.getRevision() < known.revision()) {
-      throw refuse(new OtherHistory(archive, "it has Raft log entries that the cluster lacks"));
+      throw refuseArchive(new OtherHistory(archive, "it has Raft log entries that the cluster lacks"));
     }
-    advance(new ArchiveEnd(0, 0, cluster.getIncarnation(), LogDigest.UNKNOWN));
+    advanceEnd(new ArchiveEnd(0, 0, cluster.getIncarnation(), LogDigest.UNKNOWN));
   }
 
   private Comparison checkEntries(ArchiveEnd known) throws IOException {
     Comparison found = log.compare(known.digest());
     if (found == Comparison.DIFFERENT) {
-      throw refuse(new OtherHistory(archive, "its last Raft log entries differ from the members'"));
+      throw refuseArchive(new OtherHistory(archive, "its last Raft log entries differ from the members'"));
     }
     return found;
   }
 
-  private IOException refuse(IOException cause) {
+  private IOException refuseArchive(IOException cause) {
     refusal = cause;
     return cause;
   }

@@ -122,8 +122,8 @@ final class LogShipper {
       return READ_EVERY;
     }
     Instant requestedAt = clock.instant();
-    ReadLogResponse response = guard.read(lastIndex + 1);
-    if (LogReader.isReleased(lastIndex + 1, response)) {
+    ReadLogResponse response = guard.readLog(lastIndex + 1);
+    if (LogReader.isEntryDiscarded(lastIndex + 1, response)) {
       LOG.atWarn()
           .addKeyValue("index", lastIndex + 1)
           .log(
@@ -143,13 +143,13 @@ final class LogShipper {
 
   private void resume() throws IOException {
     List<Manifest> backups = archive.backups();
-    long appliedIndex = guard.check().getAppliedIndex();
+    long appliedIndex = guard.checkHistory().getAppliedIndex();
     if (backups.isEmpty() || !backups.getLast().getKeyId().equals(archive.keyId())) {
       startRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
       return;
     }
     long end = archive.endOfLog(backups.getLast());
-    if (guard.confirms(backups.getLast(), end) || end == appliedIndex) {
+    if (guard.isBackupConfirmed(backups.getLast(), end) || end == appliedIndex) {
       startRange(backups.getLast().getIndex(), end, guard.digestAt(end));
     } else {
       // Leave a gap, so that the entries cannot be replayed onto a snapshot of another history.
@@ -186,7 +186,7 @@ final class LogShipper {
               .build();
       append(batch);
       digest = digest.append(batch.getFirstIndex(), batch.getEntriesList());
-      guard.advance(new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
+      guard.advanceEnd(new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
     }
     if (caughtUp) {
       read = new Coverage(startIndex().orElseThrow(), requestedAt);

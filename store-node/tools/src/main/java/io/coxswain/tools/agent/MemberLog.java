@@ -22,9 +22,9 @@ record MemberLog(Source source) {
   /// first entries the members have discarded is omitted.
   LogDigest digestAt(long index) throws IOException {
     long start = LogDigest.blockStart(index);
-    Optional<Hashed> found = hash(Math.max(1, start - LogDigest.BLOCK), index);
+    Optional<Hashed> found = hashEntries(Math.max(1, start - LogDigest.BLOCK), index);
     if (found.isEmpty() && start > 1) {
-      found = hash(start, index);
+      found = hashEntries(start, index);
     }
     return found.map(Hashed::digest).orElse(LogDigest.UNKNOWN);
   }
@@ -32,7 +32,7 @@ record MemberLog(Source source) {
   Comparison compare(LogDigest archived) throws IOException {
     Comparison result = Comparison.UNKNOWN;
     for (EntryRange range : archived.ranges()) {
-      Optional<Hashed> found = hash(range.getFirstIndex(), range.getLastIndex());
+      Optional<Hashed> found = hashEntries(range.getFirstIndex(), range.getLastIndex());
       if (found.filter(hashed -> hashed.digest().contradicts(archived)).isPresent()) {
         return Comparison.DIFFERENT;
       }
@@ -43,7 +43,7 @@ record MemberLog(Source source) {
     return result;
   }
 
-  private Optional<Hashed> hash(long first, long last) throws IOException {
+  private Optional<Hashed> hashEntries(long first, long last) throws IOException {
     LogDigest digest = LogDigest.UNKNOWN;
     boolean hasContent = false;
     for (long next = first; next <= last; ) {

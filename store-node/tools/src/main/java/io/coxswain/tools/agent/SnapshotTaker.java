@@ -77,18 +77,18 @@ final class SnapshotTaker {
     this.requests = requests;
   }
 
-  void describe(AgentReport.Builder report) {
+  void fillReport(AgentReport.Builder report) {
     report.setProgress(progress).setListed(true).addAllBackups(backups).setGap(hasGap());
   }
 
   /// Returns the newest snapshot if the archived log can be replayed onto it. The result is empty
   /// otherwise, and while no log is shipped.
-  Optional<Manifest> baseOfLog() {
+  Optional<Manifest> baseSnapshotForLog() {
     return shipper.startIndex().filter(this::continuesNewestSnapshot).flatMap(_ -> newestBackup());
   }
 
   /// Whether a snapshot is needed that should not wait for other work.
-  boolean isUrgent() {
+  boolean needsUrgentSnapshot() {
     return !requests.isEmpty() || hasGap();
   }
 
@@ -98,7 +98,7 @@ final class SnapshotTaker {
   }
 
   /// Drops a snapshot that is waiting for upload.
-  void abandon() throws IOException {
+  void discardPendingSnapshot() throws IOException {
     if (upload != null) {
       discard(upload);
     }
@@ -121,7 +121,7 @@ final class SnapshotTaker {
       refreshBackups();
     }
     if (Duration.between(logCheckedAt, now).abs().compareTo(CHECK_LOG_EVERY) >= 0) {
-      checkLog();
+      detectLogGap();
       logCheckedAt = now;
     }
     backups.forEach(backup -> requests.remove(backup.getRequest()));
@@ -148,7 +148,7 @@ final class SnapshotTaker {
     return STEP_EVERY;
   }
 
-  private void checkLog() throws IOException {
+  private void detectLogGap() throws IOException {
     long uploaded = shipper.uploadedIndex();
     Optional<Manifest> base = newestBackup();
     if (base.isPresent() && archive.endOfLog(base.get()) < uploaded) {
@@ -185,10 +185,10 @@ final class SnapshotTaker {
     if (policy.paused() || (policy.shipsLog() && shipper.startIndex().isEmpty())) {
       return false;
     }
-    return (hasGap() && !now.isBefore(cooldownUntil)) || isScheduled(now);
+    return (hasGap() && !now.isBefore(cooldownUntil)) || isDueBySchedule(now);
   }
 
-  private boolean isScheduled(Instant now) {
+  private boolean isDueBySchedule(Instant now) {
     return newestBackup()
         .filter(last -> now.isBefore(policy.schedule().after(Times.toInstant(last.getBeganAt()))))
         .isEmpty();
@@ -200,7 +200,7 @@ final class SnapshotTaker {
     progress = "saving a snapshot";
     Scratch work = parts.scratch().createChild();
     try {
-      ReadLogResponse before = guard.check();
+      ReadLogResponse before = guard.checkHistory();
       String request = requests.isEmpty() ? "" : requests.getFirst();
       Manifest.Builder manifest =
           Manifest.newBuilder()
@@ -208,9 +208,9 @@ final class SnapshotTaker {
               .setIncarnation(before.getIncarnation())
               .setClusterName(policy.clusterName())
               .setRequest(request)
-              .setClosesGap(request.isEmpty() && !isScheduled(now));
+              .setClosesGap(request.isEmpty() && !isDueBySchedule(now));
       Upload taken = Upload.takeSnapshot(parts.source(), archive, work, manifest, parts.clock());
-      ReadLogResponse after = guard.check();
+      ReadLogResponse after = guard.checkHistory();
       if (after.getFormat() == before.getFormat()
           && after.getIncarnation() == before.getIncarnation()) {
         return taken;
@@ -240,7 +240,7 @@ final class SnapshotTaker {
     }
     verified = withPrecedingEntries(verified);
     archive.putManifest(verified);
-    guard.advance(ArchiveEnd.of(verified));
+    guard.advanceEnd(ArchiveEnd.of(verified));
     discard(taken);
     LOG.atInfo()
         .addKeyValue("backup", verified.getId())
@@ -266,13 +266,13 @@ final class SnapshotTaker {
     taken.work().close();
   }
 
-  private boolean isPruned(Instant now) {
+  private boolean hasNothingToPrune(Instant now) {
     return backups.getFirst().getId().equals(prunedBeforeId)
         && policy.retention().backupsToKeep(backups, now).size() == backups.size();
   }
 
   private void pruneExpired(Instant now) throws IOException {
-    if (policy.paused() || backups.isEmpty() || isPruned(now)) {
+    if (policy.paused() || backups.isEmpty() || hasNothingToPrune(now)) {
       return;
     }
     refreshBackups(); // a backup that retention would keep may have been deleted

@@ -22,10 +22,10 @@ public interface Source {
   record Hash(long index, HashKVResponse keys) {}
 
   /// Hashes the keys at a revision that includes all writes before the call.
-  Hash hash() throws IOException;
+  Hash hashKeys() throws IOException;
 
   /// Saves a snapshot that includes all writes before the call.
   ///
   /// @return the hash of the keys at the start of the snapshot
-  HashKVResponse snapshot(OutputStream file) throws IOException;
+  HashKVResponse saveSnapshot(OutputStream file) throws IOException;
 }

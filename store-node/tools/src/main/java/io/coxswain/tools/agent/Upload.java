@@ -29,14 +29,14 @@ record Upload(Scratch work, Manifest unverified, HashKVResponse hash) {
     Path file = work.file(FILE);
     HashKVResponse hash;
     try (OutputStream out = Files.newOutputStream(file)) {
-      hash = source.snapshot(out);
+      hash = source.saveSnapshot(out);
     }
     manifest
-        .setId(Archive.idAt(began))
+        .setId(Archive.backupIdAt(began))
         .setBeganAt(Times.toTimestamp(began))
         .setTakenAt(Times.toTimestamp(clock.instant()))
         .setKeyId(archive.keyId());
-    archive.pack(manifest.getId(), file, work.file(PACKED));
+    archive.encodeSnapshot(manifest.getId(), file, work.file(PACKED));
     manifest
         .setFileBytes(Files.size(file))
         .setStoredBytes(Files.size(work.file(PACKED)))

@@ -51,7 +51,7 @@ public final class Archive {
   }
 
   /// The id of a backup that begins now.
-  public static String idAt(Instant now) {
+  public static String backupIdAt(Instant now) {
     return Manifests.ID_FORMAT.format(now);
   }
 
@@ -84,20 +84,20 @@ public final class Archive {
   }
 
   /// The manifests that [#backups()] has rejected, the newest first.
-  List<Manifests.Rejected> rejected() {
-    return manifests.rejected();
+  List<Manifests.Rejected> rejectedManifests() {
+    return manifests.listRejected();
   }
 
   /// Throws if [#backups()] has found a manifest in a newer format. The objects of such a backup
   /// are indistinguishable from garbage, so the archive must not be modified.
   public void requireKnownFormat() throws FormatTooNew {
-    for (Manifests.Rejected manifest : rejected()) {
+    for (Manifests.Rejected manifest : rejectedManifests()) {
       manifest.requireKnownFormat();
     }
   }
 
   /// Compresses a snapshot file for upload, and encrypts it if a key is configured.
-  public void pack(String id, Path file, Path packed) throws IOException {
+  public void encodeSnapshot(String id, Path file, Path packed) throws IOException {
     codec.encode(snapshotKey(id), file, packed);
   }
 
@@ -117,8 +117,8 @@ public final class Archive {
 
   /// Fetches a snapshot file, and checks it against its manifest.
   public void getSnapshot(Manifest backup, Path file) throws IOException {
-    requireKeyOf(backup);
-    get(snapshotKey(backup.getId()), file);
+    requireMatchingEncryptionKey(backup);
+    downloadAndDecode(snapshotKey(backup.getId()), file);
     if (!sha256(file).equals(backup.getSha256())) {
       throw new IOException(
           "backup %s is damaged: it does not match the checksum in its manifest; restore another backup"
@@ -126,7 +126,7 @@ public final class Archive {
     }
   }
 
-  void requireKeyOf(Manifest backup) throws IOException {
+  void requireMatchingEncryptionKey(Manifest backup) throws IOException {
     if (!backup.getKeyId().equals(keyId())) {
       throw new IOException(
           "backup %s was written with %s, but %s is configured"
@@ -147,7 +147,7 @@ public final class Archive {
     return snapshots + id + SNAPSHOT + codec.suffix();
   }
 
-  private void get(String key, Path file) throws IOException {
+  private void downloadAndDecode(String key, Path file) throws IOException {
     try (Scratch work = scratch.createChild()) {
       store.get(key, work.file("stored"));
       codec.decode(key, work.file("stored"), file);
@@ -166,7 +166,7 @@ public final class Archive {
   SegmentReader open(Segment segment) throws IOException {
     Scratch work = scratch.createChild();
     try {
-      get(log + segment.name(), work.file("batches"));
+      downloadAndDecode(log + segment.name(), work.file("batches"));
       return new SegmentReader(this, segment, work, work.file("batches"));
     } catch (IOException | RuntimeException failed) {
       work.close();
@@ -193,7 +193,7 @@ public final class Archive {
   /// @param broken whether a gap and more segments follow
   record Chain(List<Segment> segments, long end, boolean broken) {}
 
-  Chain chainAfter(long index) throws IOException {
+  Chain contiguousSegmentsAfter(long index) throws IOException {
     List<Segment> later = segmentsFrom(index + 1);
     List<Segment> joined = new ArrayList<>();
     long end = index;
@@ -208,7 +208,7 @@ public final class Archive {
 
   /// The last index that can be restored from a backup.
   public long endOfLog(Manifest backup) throws IOException {
-    return chainAfter(backup.getIndex()).end();
+    return contiguousSegmentsAfter(backup.getIndex()).end();
   }
 
   /// Deletes the expired backups, and all snapshot files and log segments older than the kept

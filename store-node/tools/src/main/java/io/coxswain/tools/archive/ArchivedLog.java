@@ -21,9 +21,9 @@ public record ArchivedLog(Archives archives) {
   public boolean visitAfter(long clusterId, long incarnation, long index, Visitor visitor)
       throws IOException {
     long next = index + 1;
-    for (Archive archive : archives.of(Long.toHexString(clusterId))) {
+    for (Archive archive : archives.listForCluster(Long.toHexString(clusterId))) {
       if (archive.backups().stream().anyMatch(backup -> backup.getIncarnation() == incarnation)) {
-        for (Segment segment : archive.chainAfter(next - 1).segments()) {
+        for (Segment segment : archive.contiguousSegmentsAfter(next - 1).segments()) {
           try (SegmentReader reader = archive.open(segment)) {
             for (LogBatch batch = reader.next(); batch != null; batch = reader.next()) {
               List<ByteString> entries = entriesFrom(next, incarnation, segment, batch);

@@ -25,15 +25,15 @@ public record Archives(ObjectStore store, Codec codec, Scratch scratch) {
   }
 
   /// Lists the archives of one cluster ID, ordered by number.
-  public List<Archive> of(String clusterId) throws IOException {
-    return directories().stream().filter(one -> one.clusterId().equals(clusterId)).toList();
+  public List<Archive> listForCluster(String clusterId) throws IOException {
+    return listAll().stream().filter(one -> one.clusterId().equals(clusterId)).toList();
   }
 
   /// Lists the archives that have at least one manifest, whether usable or rejected.
-  public List<Archive> withBackups() throws IOException {
+  public List<Archive> listWithBackups() throws IOException {
     List<Archive> found = new ArrayList<>();
-    for (Archive archive : directories()) {
-      if (!archive.backups().isEmpty() || !archive.rejected().isEmpty()) {
+    for (Archive archive : listAll()) {
+      if (!archive.backups().isEmpty() || !archive.rejectedManifests().isEmpty()) {
         found.add(archive);
       }
     }
@@ -47,7 +47,7 @@ public record Archives(ObjectStore store, Codec codec, Scratch scratch) {
         : archive.clusterId() + "." + archive.number();
   }
 
-  private List<Archive> directories() throws IOException {
+  private List<Archive> listAll() throws IOException {
     return store.list("").stream()
         .map(DIRECTORY::matcher)
         .filter(Matcher::matches)

@@ -15,7 +15,7 @@ public record ChainReplay(Archive archive, Replica.Loader replicas, Scratch scra
   /// @return the hash at the revision of `index`, or empty if the replay was cancelled
   public Optional<HashKVResponse> hashAt(Manifest base, long index, BooleanSupplier cancelled)
       throws IOException {
-    Archive.Chain chain = archive.chainAfter(base.getIndex());
+    Archive.Chain chain = archive.contiguousSegmentsAfter(base.getIndex());
     if (chain.end() < index) {
       throw new IOException("the segment with entry %d is missing".formatted(chain.end() + 1));
     }

@@ -64,7 +64,7 @@ public record LogDigest(List<EntryRange> ranges) {
   }
 
   /// Returns whichever of two digests of the same position covers more entries.
-  LogDigest orLonger(LogDigest other) {
+  LogDigest selectLonger(LogDigest other) {
     return other.firstIndex() < firstIndex() ? other : this;
   }
 

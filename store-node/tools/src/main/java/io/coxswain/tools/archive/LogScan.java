@@ -98,7 +98,7 @@ public record LogScan(
           "%s has no usable backup%s"
               .formatted(
                   archive.location(),
-                  archive.rejected().stream()
+                  archive.rejectedManifests().stream()
                       .findFirst()
                       .map(one -> "; " + one.describe())
                       .orElse("")));
@@ -109,7 +109,7 @@ public record LogScan(
               .formatted(archive.location()));
     }
     if (backups.stream().noneMatch(backup -> backup.getKeyId().equals(archive.keyId()))) {
-      archive.requireKeyOf(backups.getLast());
+      archive.requireMatchingEncryptionKey(backups.getLast());
     }
     if (!target.canStartFrom(backups.getFirst())) {
       throw new IOException(
@@ -119,7 +119,7 @@ public record LogScan(
   }
 
   private Run replay(Manifest base, RecoveryTarget target, Applier applier) throws IOException {
-    Archive.Chain chain = archive.chainAfter(base.getIndex());
+    Archive.Chain chain = archive.contiguousSegmentsAfter(base.getIndex());
     Optional<String> problem =
         Optional.of("the segment with entry %d is missing".formatted(chain.end() + 1))
             .filter(_ -> chain.broken());
@@ -141,7 +141,7 @@ public record LogScan(
         Replay replay = new Replay(archive, base, state, target, Long.MAX_VALUE);
         try {
           for (int i = 0; i < segments.size() && !replay.isFinished(); i++) {
-            progress.accept("replaying the Raft log at " + replay.asOf());
+            progress.accept("replaying the Raft log at " + replay.stateTime());
             replay.apply(segments.get(i), applier);
           }
         } catch (IOException unreadable) {
@@ -149,7 +149,7 @@ public record LogScan(
         }
         return new Run(
             state.index(),
-            new Point(state.revision(), replay.asOf()),
+            new Point(state.revision(), replay.stateTime()),
             replay.isFinished(),
             problem.filter(_ -> !replay.isFinished()));
       }

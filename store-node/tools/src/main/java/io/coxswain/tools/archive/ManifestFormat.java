@@ -46,7 +46,7 @@ record ManifestFormat(String clusterId, Codec codec) {
       throw new IOException("it describes another backup");
     }
     if (!manifest.getClusterId().isEmpty() && !manifest.getClusterId().equals(clusterId)) {
-      throw new IOException("it belongs to the cluster " + printable(manifest.getClusterId()));
+      throw new IOException("it belongs to the cluster " + replaceControlCharacters(manifest.getClusterId()));
     }
     // Only the manifests of earlier releases lack the encrypted copy, and they have no cluster ID.
     if ((!sealed.isEmpty() || !manifest.getClusterId().isEmpty())
@@ -65,8 +65,8 @@ record ManifestFormat(String clusterId, Codec codec) {
     if (Timestamps.compare(manifest.getTakenAt(), Times.toTimestamp(began)) < 0) {
       read.setTakenAt(Times.toTimestamp(began));
     }
-    return read.setClusterName(printable(manifest.getClusterName()))
-        .setKeyId(printable(manifest.getKeyId()))
+    return read.setClusterName(replaceControlCharacters(manifest.getClusterName()))
+        .setKeyId(replaceControlCharacters(manifest.getKeyId()))
         .build();
   }
 
@@ -89,12 +89,12 @@ record ManifestFormat(String clusterId, Codec codec) {
       return read;
     } catch (InvalidProtocolBufferException damaged) {
       throw new IOException(
-          "it is damaged: " + printable(String.valueOf(damaged.getMessage())), damaged);
+          "it is damaged: " + replaceControlCharacters(String.valueOf(damaged.getMessage())), damaged);
     }
   }
 
   /// Replaces control characters, because the text is printed to terminals.
-  private static String printable(String text) {
+  private static String replaceControlCharacters(String text) {
     return text.replaceAll("\\p{C}", "?");
   }
 }

@@ -104,7 +104,7 @@ final class Manifests {
   }
 
   /// The rejected manifests, newest first.
-  List<Rejected> rejected() {
+  List<Rejected> listRejected() {
     return List.copyOf(rejected.descendingMap().values());
   }
 

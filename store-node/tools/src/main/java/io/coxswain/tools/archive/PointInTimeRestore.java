@@ -36,7 +36,7 @@ public final class PointInTimeRestore {
   ///     names restorable points
   public Result run(Replica.Loader replicas, Scratch scratch, Path file) throws IOException {
     List<Manifest> backups = archive.backups();
-    Manifest base = fetchBase(backups, file);
+    Manifest base = fetchBaseSnapshot(backups, file);
     if (target.isSnapshotOnly()) {
       return new Result(base, base.getRevision(), Times.toInstant(base.getTakenAt()), false);
     }
@@ -70,7 +70,7 @@ public final class PointInTimeRestore {
       var _ =
           replay(
               backups,
-              fetchBase(backups, file),
+              fetchBaseSnapshot(backups, file),
               replicas,
               work,
               file,
@@ -81,8 +81,8 @@ public final class PointInTimeRestore {
     }
   }
 
-  private Manifest fetchBase(List<Manifest> backups, Path file) throws IOException {
-    Manifest base = chooseBase(backups);
+  private Manifest fetchBaseSnapshot(List<Manifest> backups, Path file) throws IOException {
+    Manifest base = chooseBaseSnapshot(backups);
     progress.accept(
         "fetching backup %s (%d MiB)"
             .formatted(base.getId(), Math.ceilDiv(base.getStoredBytes(), 1 << 20)));
@@ -98,7 +98,7 @@ public final class PointInTimeRestore {
       Path file,
       StateReader reader)
       throws IOException {
-    Archive.Chain chain = archive.chainAfter(base.getIndex());
+    Archive.Chain chain = archive.contiguousSegmentsAfter(base.getIndex());
     Optional<Manifest> backupAfterGap =
         backups.stream().filter(later -> later.getIndex() > chain.end()).findFirst();
     progress.accept("loading backup " + base.getId());
@@ -111,18 +111,18 @@ public final class PointInTimeRestore {
         replay.apply(segments.get(i));
       }
       if (!replay.hasReachedTarget()) {
-        requireEndOfArchive(chain, backupAfterGap, replica.revision(), replay.asOf());
+        requireEndOfArchive(chain, backupAfterGap, replica.revision(), replay.stateTime());
       }
-      reader.read(replica, replay.asOf(), replay.hasReachedTarget());
+      reader.read(replica, replay.stateTime(), replay.hasReachedTarget());
       boolean endsEarly = target.time().isPresent() && !replay.hasReachedTarget();
-      return new Result(base, replica.revision(), replay.asOf(), endsEarly);
+      return new Result(base, replica.revision(), replay.stateTime(), endsEarly);
     }
   }
 
-  private Manifest chooseBase(List<Manifest> backups) throws IOException {
+  private Manifest chooseBaseSnapshot(List<Manifest> backups) throws IOException {
     Optional<Manifest> base = backups.reversed().stream().filter(target::canStartFrom).findFirst();
-    for (Manifests.Rejected other : archive.rejected()) {
-      if (base.isEmpty() || target.prefers(other.id(), base.get())) {
+    for (Manifests.Rejected other : archive.rejectedManifests()) {
+      if (base.isEmpty() || target.prefersBackup(other.id(), base.get())) {
         other.requireKnownFormat();
       }
     }
@@ -145,7 +145,7 @@ public final class PointInTimeRestore {
             .or(() ->
                 Optional.of("the segment with entry %d is missing".formatted(chain.end() + 1))
                     .filter(_ -> chain.broken()))
-            .or(() -> rejectedAfter(asOf));
+            .or(() -> describeRejectedManifestAfter(asOf));
     if (later.isPresent() || target.revision().isPresent()) {
       throw new IOException(
           "the recovery target cannot be restored: the archived Raft log in %s ends at revision %d, %s%s; to give up any later writes, restore that revision"
@@ -154,9 +154,9 @@ public final class PointInTimeRestore {
   }
 
   /// Describes the newest rejected manifest, if its backup began after `time`.
-  private Optional<String> rejectedAfter(Instant time) {
-    return archive.rejected().stream()
-        .filter(manifest -> manifest.id().compareTo(Archive.idAt(time)) > 0)
+  private Optional<String> describeRejectedManifestAfter(Instant time) {
+    return archive.rejectedManifests().stream()
+        .filter(manifest -> manifest.id().compareTo(Archive.backupIdAt(time)) > 0)
         .findFirst()
         .map(Manifests.Rejected::describe);
   }
@@ -174,7 +174,7 @@ public final class PointInTimeRestore {
                     ? ""
                     : "; the oldest is %s, the newest %s"
                         .formatted(describe(backups.getFirst()), describe(backups.getLast())),
-                rejectedAfter(Instant.EPOCH).map("; "::concat).orElse("")));
+                describeRejectedManifestAfter(Instant.EPOCH).map("; "::concat).orElse("")));
   }
 
   private static String describe(Manifest backup) {

@@ -21,7 +21,7 @@ public record RecoveryTarget(
     return backup.isPresent() && time.isEmpty() && revision.isEmpty();
   }
 
-  boolean allows(Timestamp moment) {
+  boolean includesTime(Timestamp moment) {
     return time.filter(Times.toInstant(moment)::isAfter).isEmpty();
   }
 
@@ -30,16 +30,16 @@ public record RecoveryTarget(
   }
 
   /// Whether a restore would begin with the backup `id` rather than with `base`, based on the time in that ID alone.
-  boolean prefers(String id, Manifest base) {
+  boolean prefersBackup(String id, Manifest base) {
     return backup.isEmpty()
         && revision.isEmpty()
         && id.compareTo(base.getId()) > 0
-        && time.filter(wanted -> id.compareTo(Archive.idAt(wanted)) > 0).isEmpty();
+        && time.filter(wanted -> id.compareTo(Archive.backupIdAt(wanted)) > 0).isEmpty();
   }
 
   boolean canStartFrom(Manifest snapshot) {
     return backup.orElse(snapshot.getId()).equals(snapshot.getId())
-        && allows(snapshot.getTakenAt())
+        && includesTime(snapshot.getTakenAt())
         && snapshot.getRevision() <= revisionMax();
   }
 }

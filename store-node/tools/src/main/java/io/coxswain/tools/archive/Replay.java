@@ -49,7 +49,7 @@ final class Replay {
   }
 
   /// The time of the replica's state: it contains no later write.
-  Instant asOf() {
+  Instant stateTime() {
     return asOf;
   }
 
@@ -78,7 +78,7 @@ final class Replay {
         if (batch == null) {
           return;
         }
-        pastTargetTime = !target.allows(batch.getReadAt());
+        pastTargetTime = !target.includesTime(batch.getReadAt());
         if (!pastTargetTime) {
           apply(segment, batch, applier);
         }
@@ -162,6 +162,6 @@ final class Replay {
           "continues another history of the cluster: the entries before %d differ"
               .formatted(replica.index() + 1));
     }
-    digest = digest.orLonger(claimed);
+    digest = digest.selectLonger(claimed);
   }
 }

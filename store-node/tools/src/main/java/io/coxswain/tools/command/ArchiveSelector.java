@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Selects one archive of a storage location by the values of `--cluster-id` and `--backup`, and fails if they are ambiguous.
 record ArchiveSelector(@Nullable String clusterId, @Nullable String backup) {
-  static Optional<Manifest> newest(Archive archive) throws IOException {
+  static Optional<Manifest> newestBackup(Archive archive) throws IOException {
     return archive.backups().reversed().stream().findFirst();
   }
 
@@ -36,7 +36,7 @@ record ArchiveSelector(@Nullable String clusterId, @Nullable String backup) {
           "%s (%s)"
               .formatted(
                   Archives.nameOf(one, all),
-                  newest(one)
+                  newestBackup(one)
                       .map(last -> last.getClusterName() + ", last backup " + last.getId())
                       .orElse("no usable backup")));
     }

@@ -24,7 +24,7 @@ final class CheckBootstrapCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (GrpcCluster cluster = new GrpcCluster("the remote cluster", remote.endpoints(null))) {
-      if (PairTable.bootstrapBeside(cluster.describe()) == BootstrapVerdict.REMOTE_HAS_DATA) {
+      if (PairTable.bootstrapVerdict(cluster.describe()) == BootstrapVerdict.REMOTE_HAS_DATA) {
         System.out.println(
             "The remote cluster holds data. Make it the primary if it is not, and create this"
                 + " cluster as its standby.");

@@ -56,15 +56,15 @@ final class DataDirectoryOptions implements SnapshotSource {
           ToolSupport.exportDataDirectory(
               dataDir,
               Optional.ofNullable(walDir),
-              optional(beforeIndex),
-              optional(term),
+              toOptionalLong(beforeIndex),
+              toOptionalLong(term),
               copy.directory().toAbsolutePath(),
               out);
       return new Fetched(description, 0);
     }
   }
 
-  private static OptionalLong optional(@Nullable Long value) {
+  private static OptionalLong toOptionalLong(@Nullable Long value) {
     return value == null ? OptionalLong.empty() : OptionalLong.of(value);
   }
 }

@@ -41,14 +41,14 @@ final class DiagnoseCommand implements Callable<Integer> {
       System.out.printf(
           "target:   heartbeat %d ms, %s%n",
           assessment.getTarget().getHeartbeatMillis(),
-          printable(assessment.getTarget().getReason()));
+          sanitize(assessment.getTarget().getReason()));
     }
     if (assessment.hasSettlesInMillis()) {
       System.out.printf(
           "settles:  in %d minutes, if the measurements stay stable%n",
           Duration.ofMillis(assessment.getSettlesInMillis()).toMinutes());
     }
-    SiteReport.lines(member).forEach(line -> System.out.println(printable(line)));
+    SiteReport.lines(member).forEach(line -> System.out.println(sanitize(line)));
     System.out.printf(
         "findings: %d%s%n",
         Problem.allOf(assessment).size(),
@@ -70,7 +70,7 @@ final class DiagnoseCommand implements Callable<Integer> {
   }
 
   /// Sanitizes text for the terminal, because findings contain untrusted member names.
-  private static String printable(String text) {
+  private static String sanitize(String text) {
     return SafeText.line(text, TEXT_CHARS_MAX);
   }
 
@@ -79,10 +79,10 @@ final class DiagnoseCommand implements Callable<Integer> {
         "%n%s (%s): %s, since %s%n  evidence: %s%n  action:   %s%n  remedy:   %s%n",
         problem.reason(),
         problem.harmful() ? "harmful" : "informational",
-        printable(problem.culprit()),
+        sanitize(problem.culprit()),
         problem.since() == null ? Instant.EPOCH : problem.since(),
-        printable(problem.evidence()),
-        printable(problem.done()),
-        printable(problem.remedy()));
+        sanitize(problem.evidence()),
+        sanitize(problem.done()),
+        sanitize(problem.remedy()));
   }
 }

@@ -15,6 +15,6 @@ final class ExportDataDirectoryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return target.run(source);
+    return target.exportFrom(source);
   }
 }

@@ -16,7 +16,7 @@ final class ExportOptions {
   Path out = Path.of("");
 
   /// Exports the snapshot and returns the command's exit code.
-  int run(SnapshotSource source) throws IOException {
+  int exportFrom(SnapshotSource source) throws IOException {
     if (Files.exists(out)) {
       return Commands.fail(out + " already exists; remove it or choose another --out");
     }

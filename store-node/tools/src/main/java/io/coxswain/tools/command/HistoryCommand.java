@@ -91,8 +91,8 @@ final class HistoryCommand implements Callable<Integer> {
     try (Scratch scratch = storage.scratch.openUntilExit()) {
       LogScan.Coverage coverage =
           new LogScan(
-                  storage.archive(clusterId, scratch),
-                  ToolSupport::load,
+                  storage.selectArchive(clusterId, scratch),
+                  ToolSupport::loadSnapshot,
                   scratch,
                   new ThrottledProgress(line.getErr()))
               .run(start, end, new KeyHistory(range, printer));

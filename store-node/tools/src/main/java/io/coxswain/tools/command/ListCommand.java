@@ -21,7 +21,7 @@ final class ListCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     try (Scratch scratch = storage.scratch.open()) {
       List<Archive> archives =
-          new Archives(storage.store(), storage.codec(), scratch).withBackups();
+          new Archives(storage.openStore(), storage.codec(), scratch).listWithBackups();
       System.out.printf(ROW, "CLUSTER", "BACKUP", "REVISION", "BYTES", "KEY", "NAME");
       for (Archive archive : archives) {
         for (Manifest backup : archive.backups()) {

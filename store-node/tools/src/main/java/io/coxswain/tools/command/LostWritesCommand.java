@@ -31,9 +31,9 @@ final class LostWritesCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     LostWrites.Range lost;
-    try (GrpcCluster local = pair.local();
-        GrpcCluster remote = pair.remote()) {
-      lost = LostWrites.list(local, remote, event -> out.println(line(event)));
+    try (GrpcCluster local = pair.openLocalCluster();
+        GrpcCluster remote = pair.openRemoteCluster()) {
+      lost = LostWrites.list(local, remote, event -> out.println(formatEvent(event)));
     }
     if (out.checkError()) {
       return Commands.fail("the list is incomplete because the output cannot be written");
@@ -50,14 +50,14 @@ final class LostWritesCommand implements Callable<Integer> {
     return 0;
   }
 
-  private String line(Event event) {
+  private String formatEvent(Event event) {
     boolean put = event.getType() == Event.EventType.PUT;
     long revision = event.getKv().getModRevision();
     return "%s %s %s%s"
         .formatted(
             revision == 0 ? "?" : String.valueOf(revision),
             put ? "put" : "delete",
-            KeyText.name(event.getKv().getKey()),
-            put && values ? " " + KeyText.value(event.getKv().getValue()) : "");
+            KeyText.formatName(event.getKv().getKey()),
+            put && values ? " " + KeyText.formatValue(event.getKv().getValue()) : "");
   }
 }

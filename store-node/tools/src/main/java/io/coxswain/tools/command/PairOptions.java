@@ -20,27 +20,27 @@ final class PairOptions {
   private final PairMemory memory = new PairMemory();
 
   interface PromoterCall {
-    void on(Promoter promoter) throws IOException;
+    void run(Promoter promoter) throws IOException;
   }
 
-  GrpcCluster local() {
+  GrpcCluster openLocalCluster() {
     return new GrpcCluster("the local cluster", local.endpoints());
   }
 
-  GrpcCluster remote() {
+  GrpcCluster openRemoteCluster() {
     return new GrpcCluster("the remote cluster", remote.endpoints(local.credentials));
   }
 
   /// Opens connections that last until the process exits.
   Pair connect() {
-    return new Pair(local(), remote(), memory);
+    return new Pair(openLocalCluster(), openRemoteCluster(), memory);
   }
 
   /// Runs `call` with a promoter that uses new connections, and closes them afterwards.
   void withPromoter(Consumer<String> progress, PromoterCall call) throws IOException {
-    try (GrpcCluster ours = local();
-        GrpcCluster theirs = remote()) {
-      call.on(new Promoter(new Pair(ours, theirs, memory), progress));
+    try (GrpcCluster ours = openLocalCluster();
+        GrpcCluster theirs = openRemoteCluster()) {
+      call.run(new Promoter(new Pair(ours, theirs, memory), progress));
     }
   }
 

@@ -17,6 +17,6 @@ final class RebuildCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return target.run(source);
+    return target.restoreFrom(source);
   }
 }

@@ -75,7 +75,7 @@ final class RecoveryOptions implements SnapshotSource {
   public Fetched fetch(Scratch scratch, Path target, Progress progress) throws IOException {
     progress.report("looking for backups");
     RecoveryTarget wanted = target();
-    ObjectStore store = store();
+    ObjectStore store = openStore();
     if (file != null) {
       if (!Path.of(store.locationOf(file))
           .normalize()
@@ -88,16 +88,16 @@ final class RecoveryOptions implements SnapshotSource {
       store.get(file, target);
       return new Fetched("the file " + file, 0);
     }
-    List<Archive> all = new Archives(store, storage.codec(), scratch).withBackups();
+    List<Archive> all = new Archives(store, storage.codec(), scratch).listWithBackups();
     Archive archive = new ArchiveSelector(clusterId, backup).choose(all, store);
     PointInTimeRestore.Result result =
         new PointInTimeRestore(archive, wanted, progress::report)
-            .run(ToolSupport::load, scratch, target);
+            .run(ToolSupport::loadSnapshot, scratch, target);
     long highest = result.revision();
     for (Archive other : all) {
       if (!other.equals(archive)) {
         long revision =
-            ArchiveSelector.newest(other)
+            ArchiveSelector.newestBackup(other)
                 .filter(newest -> newest.getClusterName().equals(result.base().getClusterName()))
                 .map(Manifest::getRevision)
                 .orElse(0L);
@@ -121,9 +121,9 @@ final class RecoveryOptions implements SnapshotSource {
         .formatted(time);
   }
 
-  private ObjectStore store() throws IOException {
+  private ObjectStore openStore() throws IOException {
     if (agent == null) {
-      return storage.store();
+      return storage.openStore();
     }
     if (!"http".equals(agent.getScheme()) || agent.getHost() == null) {
       throw new IOException("--agent must be a URL such as http://10.0.0.1:2382, was " + agent);

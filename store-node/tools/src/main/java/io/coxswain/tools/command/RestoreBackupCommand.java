@@ -16,6 +16,6 @@ final class RestoreBackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return target.run(source);
+    return target.restoreFrom(source);
   }
 }

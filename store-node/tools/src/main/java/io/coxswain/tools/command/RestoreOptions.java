@@ -41,7 +41,7 @@ final class RestoreOptions {
   List<String> flags = new ArrayList<>();
 
   /// Restores the snapshot and returns the command's exit code.
-  int run(SnapshotSource source) throws IOException {
+  int restoreFrom(SnapshotSource source) throws IOException {
     Progress progress = new Progress();
     try (Scratch scratch = source.openScratch();
         StatusServer _ =
@@ -56,8 +56,8 @@ final class RestoreOptions {
       SnapshotSource.Fetched fetched =
           Supervised.run(
               () -> source.fetch(scratch, file, progress),
-              ToolSupport.stagingSpaceCheck(arguments(file, 0)));
-      List<String> arguments = arguments(file, fetched.revisionsBehind());
+              ToolSupport.stagingSpaceCheck(restoreArguments(file, 0)));
+      List<String> arguments = restoreArguments(file, fetched.revisionsBehind());
       progress.report("writing the data directory");
       String message =
           "From %s.\n%s".formatted(fetched.description(), ToolSupport.restore(arguments));
@@ -70,7 +70,7 @@ final class RestoreOptions {
     }
   }
 
-  private List<String> arguments(Path file, long revisionsBehind) {
+  private List<String> restoreArguments(Path file, long revisionsBehind) {
     List<String> arguments = new ArrayList<>(List.of("--from=" + file));
     if (bump != 0) {
       // Also skip the revisions of an earlier restore, which clients may have seen.

@@ -99,7 +99,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
               new PrefixRestore.Output(line.getOut()::println, err::println, progress));
       ReadLogResponse live = cluster.position();
       Archive archive =
-          storage.archive(
+          storage.selectArchive(
               clusterId == null ? Long.toHexString(live.getClusterId()) : clusterId, scratch);
       boolean own = isArchiveOf(live, archive);
       if (!own && clusterId == null) {
@@ -118,7 +118,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
       }
       new PointInTimeRestore(archive, target, progress)
           .read(
-              ToolSupport::load,
+              ToolSupport::loadSnapshot,
               scratch,
               (past, asOf, reachedTarget) -> {
                 if (own && !reachedTarget && past.revision() < live.getRevision()) {
@@ -159,7 +159,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
   }
 
   private static boolean isArchiveOf(ReadLogResponse live, Archive archive) throws IOException {
-    long incarnation = ArchiveSelector.newest(archive).map(Manifest::getIncarnation).orElse(0L);
+    long incarnation = ArchiveSelector.newestBackup(archive).map(Manifest::getIncarnation).orElse(0L);
     return archive.clusterId().equals(Long.toHexString(live.getClusterId()))
         && (incarnation == 0 || incarnation == live.getIncarnation());
   }
@@ -170,7 +170,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     long began = System.nanoTime();
     while (true) {
-      Optional<Manifest> newest = ArchiveSelector.newest(archive);
+      Optional<Manifest> newest = ArchiveSelector.newestBackup(archive);
       if (newest.isPresent()
           && (newest.get().getRevision() == live.getRevision()
               || archive.endOfLog(newest.get()) >= live.getAppliedIndex())) {

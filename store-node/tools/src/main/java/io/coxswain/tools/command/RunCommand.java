@@ -100,7 +100,7 @@ final class RunCommand implements Callable<Integer> {
     GrpcSource source = new GrpcSource(cluster.endpoints(), known);
     String id = Long.toHexString(known != 0 ? known : fetchClusterId(source));
     Scratch scratch = storage.scratch.open();
-    ObjectStore store = storage.store();
+    ObjectStore store = storage.openStore();
     Archives archives = new Archives(store, storage.codec(), scratch);
     Policy policy =
         new Policy(
@@ -114,14 +114,14 @@ final class RunCommand implements Callable<Integer> {
     Agent agent =
         new Agent(
             new Agent.Parts(
-                source, archives, id, ToolSupport::load, scratch, InstantSource.system()),
+                source, archives, id, ToolSupport::loadSnapshot, scratch, InstantSource.system()),
             policy);
     // Without this timeout, half-sent requests could use up all connections. It is not set for all
     // commands, because the importer receives large snapshots over HTTP.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
     try (StatusServer server = new StatusServer(listen.withPort(port), agent::report)) {
       server.servePublic("/metrics", new AgentMetrics(agent, policy)::scrape);
-      cluster.requestToken().ifPresent(token -> server.acceptRequests(token, agent::request));
+      cluster.requestToken().ifPresent(token -> server.acceptRequests(token, agent::requestBackup));
       if (store instanceof DirectoryStore directory) {
         StorageRelay relay = new StorageRelay(directory, cluster.tokens::secret);
         cluster

@@ -31,7 +31,7 @@ final class SeedCommand implements Callable<Integer>, SnapshotSource {
   @Override
   public Integer call() throws IOException {
     target.flags.add("--standby");
-    return target.run(this);
+    return target.restoreFrom(this);
   }
 
   @Override

@@ -76,7 +76,7 @@ final class StandbyRunCommand implements Callable<Integer> {
   private ReplicatorReport report(ReplicatorLoop loop, PromotionRequests requests) {
     ReplicatorReport.Builder report =
         loop.report().toBuilder().addAllWarnings(pair.certificateWarnings());
-    requests.last().ifPresent(report::setLastRequest);
+    requests.lastRequest().ifPresent(report::setLastRequest);
     return report.build();
   }
 
@@ -96,6 +96,6 @@ final class StandbyRunCommand implements Callable<Integer> {
         ? Optional.empty()
         : Optional.of(
             new ArchivedLog(
-                new Archives(backups.store(), backups.codec(), backups.scratch.openUntilExit())));
+                new Archives(backups.openStore(), backups.codec(), backups.scratch.openUntilExit())));
   }
 }

@@ -18,7 +18,7 @@ final class StandbyStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return show("local: ", pair.local()) | show("remote:", pair.remote());
+    return show("local: ", pair.openLocalCluster()) | show("remote:", pair.openRemoteCluster());
   }
 
   private static int show(String label, GrpcCluster cluster) {
@@ -26,14 +26,14 @@ final class StandbyStatusCommand implements Callable<Integer> {
       StandbyStatus status = cluster.describe();
       System.out.printf(
           "%s %016x, revision %d, %s%n",
-          label, status.getIncarnation(), status.getRevision(), role(status));
+          label, status.getIncarnation(), status.getRevision(), describeRole(status));
       return 0;
     } catch (IOException failed) {
       return Commands.fail(Failures.describe(failed));
     }
   }
 
-  private static String role(StandbyStatus status) {
+  private static String describeRole(StandbyStatus status) {
     StandbyState state = status.getState();
     String standby = "standby of %016x".formatted(state.getPrimary().getIncarnation());
     return switch (state.getRole()) {

@@ -67,7 +67,7 @@ final class StorageOptions {
 
   @Mixin ScratchOptions scratch = new ScratchOptions();
 
-  ObjectStore store() throws IOException {
+  ObjectStore openStore() throws IOException {
     if (storage.startsWith(S3)) {
       return new S3Store(
           storage.substring(S3.length()),
@@ -88,10 +88,10 @@ final class StorageOptions {
   }
 
   /// @param clusterId null selects the only archive
-  Archive archive(@Nullable String clusterId, Scratch work) throws IOException {
-    ObjectStore store = store();
+  Archive selectArchive(@Nullable String clusterId, Scratch work) throws IOException {
+    ObjectStore store = openStore();
     return new ArchiveSelector(clusterId, null)
-        .choose(new Archives(store, codec(), work).withBackups(), store);
+        .choose(new Archives(store, codec(), work).listWithBackups(), store);
   }
 
   Codec codec() throws IOException {

@@ -58,13 +58,13 @@ public final class CopyFeed implements Feed {
     journal.trim(applied);
     List<InternalRaftRequest.Builder> requests = new ArrayList<>();
     Set<Long> leases = new HashSet<>();
-    for (ByteString revision : journal.read(applied + 1, recorder.head(), BATCH_BYTES)) {
+    for (ByteString revision : journal.read(applied + 1, recorder.lastRevision(), BATCH_BYTES)) {
       List<Event> events = WatchResponse.parseFrom(revision).getEventsList();
       events.forEach(event -> leases.add(event.getKv().getLease()));
       requests.add(
           revision.size() > BATCH_BYTES
-              ? Revisions.condensedRequest(events, target.remote())
-              : Revisions.request(events));
+              ? Revisions.toCondensedRequest(events, target.remote())
+              : Revisions.toRequest(events));
     }
     if (requests.isEmpty()) {
       return false;
@@ -108,7 +108,7 @@ public final class CopyFeed implements Feed {
   }
 
   @Override
-  public void reconcile(Target target) throws IOException {
+  public void syncMetadata(Target target) throws IOException {
     long current = etcd.status().getHeader().getRevision();
     Set<Long> alive = etcd.leases();
     Set<Long> present = target.remote().leases();
@@ -135,7 +135,7 @@ public final class CopyFeed implements Feed {
   }
 
   @Override
-  public void leave() {
+  public void detachFromEtcd() {
     recorder.stop();
   }
 }

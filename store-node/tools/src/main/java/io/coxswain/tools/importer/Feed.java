@@ -5,7 +5,7 @@ import io.coxswain.api.migration.ImportResponse;
 import java.io.IOException;
 import java.time.Duration;
 
-/// A source of etcd's changes. The receiving thread calls [#receive()] and [#leave()], and the
+/// A source of etcd's changes. The receiving thread calls [#receive()] and [#detachFromEtcd()], and the
 /// forwarding thread calls the other methods.
 public interface Feed {
   /// The size limit for the changes in one request to the new cluster.
@@ -25,11 +25,11 @@ public interface Feed {
 
   /// Copies the state that the feed's changes do not carry. Called every few seconds, and again
   /// after etcd is fenced.
-  void reconcile(Target target) throws IOException;
+  void syncMetadata(Target target) throws IOException;
 
   /// Detaches from etcd and undoes the feed's setup there. After the switchover, the receiving
   /// thread calls this instead of [#receive()].
-  void leave() throws IOException;
+  void detachFromEtcd() throws IOException;
 
   /// Creates the exception for a failure that no retry can fix.
   static IOException permanentFailure(String reason) {

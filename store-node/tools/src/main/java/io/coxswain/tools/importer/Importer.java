@@ -19,7 +19,7 @@ public final class Importer {
   private static final Duration WAITING = Duration.ofMillis(500);
   private static final Duration RECONCILE_EVERY = Duration.ofSeconds(2);
 
-  /// The interval between calls of [Feed#reconcile] grows by this multiple of the last call's
+  /// The interval between calls of [Feed#syncMetadata] grows by this multiple of the last call's
   /// duration, so that etcd is polled less often if it has many leases.
   private static final int COOLDOWN_FACTOR = 4;
 
@@ -32,7 +32,7 @@ public final class Importer {
   private final FirstSnapshot snapshot;
   private final Switchover switchover;
   private final List<Worker> workers =
-      List.of(new Worker(this::receive, PAUSE_MAX), new Worker(this::advance, PAUSE_MAX));
+      List.of(new Worker(this::stepReceiver, PAUSE_MAX), new Worker(this::stepForwarder, PAUSE_MAX));
   private final AtomicReference<Optional<String>> requested =
       new AtomicReference<>(Optional.empty());
   private volatile ImportReport revisions = ImportReport.getDefaultInstance();
@@ -69,18 +69,18 @@ public final class Importer {
     requested.set(Optional.of(name));
   }
 
-  private Duration receive() throws IOException {
+  private Duration stepReceiver() throws IOException {
     if (!targetOpen) {
       return feed.receive();
     }
     if (!leftEtcd) {
-      feed.leave();
+      feed.detachFromEtcd();
       leftEtcd = true;
     }
     return WAITING;
   }
 
-  private Duration advance() throws IOException {
+  private Duration stepForwarder() throws IOException {
     switchover.resolveAttempt();
     Optional<String> request = Objects.requireNonNull(requested.getAndSet(Optional.empty()));
     if (request.isPresent()
@@ -95,13 +95,13 @@ public final class Importer {
     boolean more = feed.forward(target);
     if (System.nanoTime() - reconcileAtNanos >= 0) {
       long began = System.nanoTime();
-      switchover.liftLateFence();
+      switchover.unfenceAfterFailedAttempt();
       revisions =
           ImportReport.newBuilder()
               .setTargetRevision(target.remote().status().getHeader().getRevision())
               .setSourceRevision(etcd.status().getHeader().getRevision())
               .build();
-      feed.reconcile(target);
+      feed.syncMetadata(target);
       reconcileAtNanos =
           System.nanoTime()
               + RECONCILE_EVERY.toNanos()

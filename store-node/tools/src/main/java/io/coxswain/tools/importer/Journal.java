@@ -39,14 +39,14 @@ public final class Journal implements AutoCloseable {
             .setKeepLogFileNum(2);
     writeOptions = new WriteOptions();
     String path = Files.createDirectories(directory).toString();
-    db = access(() -> RocksDB.open(options, path));
+    db = callRocksDb(() -> RocksDB.open(options, path));
   }
 
   private interface Access<T> {
     T run() throws RocksDBException;
   }
 
-  private static <T> T access(Access<T> access) throws IOException {
+  private static <T> T callRocksDb(Access<T> access) throws IOException {
     try {
       return access.run();
     } catch (RocksDBException failed) {
@@ -62,21 +62,21 @@ public final class Journal implements AutoCloseable {
 
   /// Returns a named record, or empty bytes if it was never written.
   public ByteString get(String name) throws IOException {
-    return access(() ->
+    return callRocksDb(() ->
         Optional.ofNullable(db.get(name.getBytes(UTF_8)))
             .map(ByteString::copyFrom)
             .orElse(ByteString.EMPTY));
   }
 
   public Optional<ByteString> get(long position) throws IOException {
-    return access(() -> Optional.ofNullable(db.get(key(position))).map(ByteString::copyFrom));
+    return callRocksDb(() -> Optional.ofNullable(db.get(key(position))).map(ByteString::copyFrom));
   }
 
   /// Atomically writes a named record and consecutive changes starting at position `first`.
   public void put(String name, MessageLite value, long first, List<? extends MessageLite> changes)
       throws IOException {
     var _ =
-        access(() -> {
+        callRocksDb(() -> {
           try (WriteBatch batch = new WriteBatch()) {
             batch.put(name.getBytes(UTF_8), value.toByteArray());
             for (int i = 0; i < changes.size(); i++) {
@@ -96,7 +96,7 @@ public final class Journal implements AutoCloseable {
 
   public void sync() throws IOException {
     var _ =
-        access(() -> {
+        callRocksDb(() -> {
           db.syncWal();
           return db;
         });
@@ -128,7 +128,7 @@ public final class Journal implements AutoCloseable {
   public synchronized void trim(long position) throws IOException {
     if (position - trimmed >= TRIM_BATCH_SIZE) {
       trimmed =
-          access(() -> {
+          callRocksDb(() -> {
             db.deleteRange(key(trimmed), key(position));
             return position;
           });

@@ -101,7 +101,7 @@ public record Remote(Connection connection) {
     AuthStatusRequest request = AuthStatusRequest.getDefaultInstance();
     var read = MemberCall.of(AuthGrpc.getAuthStatusMethod(), request, CALL_TIMEOUT);
     return connection
-        .call(read.emptyIf(Failures::isUnimplemented))
+        .call(read.emptyOnError(Failures::isUnimplemented))
         .map(status -> status.toBuilder().clearHeader().build());
   }
 
@@ -135,7 +135,7 @@ public record Remote(Connection connection) {
         RangeRequest.newBuilder().setKey(ZERO).setRevision(revision).setSerializable(true).build();
     var read = MemberCall.of(KVGrpc.getRangeMethod(), request, CALL_TIMEOUT);
     return connection
-        .call(read.emptyIf(failed -> Failures.is(failed, WireError.COMPACTED)))
+        .call(read.emptyOnError(failed -> Failures.hasWireError(failed, WireError.COMPACTED)))
         .isEmpty();
   }
 }

@@ -26,15 +26,15 @@ final class Revisions {
 
   private Revisions() {}
 
-  static InternalRaftRequest.Builder request(List<Event> events) {
-    return txn(events.stream().map(Revisions::operation).toList());
+  static InternalRaftRequest.Builder toRequest(List<Event> events) {
+    return txn(events.stream().map(Revisions::toOperation).toList());
   }
 
-  /// Like [#request], for a revision that may have deleted more keys than fit in a request. It uses
+  /// Like [#toRequest], for a revision that may have deleted more keys than fit in a request. It uses
   /// range deletes or a lease revocation instead.
   ///
   /// @param target the new cluster, which must be at the preceding revision
-  static InternalRaftRequest.Builder condensedRequest(List<Event> events, Remote target)
+  static InternalRaftRequest.Builder toCondensedRequest(List<Event> events, Remote target)
       throws IOException {
     List<RequestOp> operations = new ArrayList<>();
     for (int from = 0, to; from < events.size(); from = to) {
@@ -42,7 +42,7 @@ final class Revisions {
       while (to < events.size() && continuesDeleteRun(events.get(to - 1), events.get(to))) {
         to++;
       }
-      addRun(events.subList(from, to), target, operations);
+      addOperationsForEvents(events.subList(from, to), target, operations);
     }
     InternalRaftRequest.Builder request = txn(operations);
     if (request.build().getSerializedSize() > REQUEST_BYTES_MAX
@@ -65,12 +65,12 @@ final class Revisions {
 
   /// Adds the operations for a run of events. Deletions are merged into a range delete if the range
   /// contains no other key.
-  private static void addRun(List<Event> run, Remote target, List<RequestOp> operations)
+  private static void addOperationsForEvents(List<Event> run, Remote target, List<RequestOp> operations)
       throws IOException {
     ByteString from = key(run.getFirst());
     ByteString end = key(run.getLast()).concat(Remote.ZERO);
     if (run.size() < RUN_MIN) {
-      run.forEach(event -> operations.add(operation(event)));
+      run.forEach(event -> operations.add(toOperation(event)));
     } else if (target
                 .range(RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setCountOnly(true))
                 .getCount()
@@ -81,8 +81,8 @@ final class Revisions {
               .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(from).setRangeEnd(end))
               .build());
     } else {
-      addRun(run.subList(0, run.size() / 2), target, operations);
-      addRun(run.subList(run.size() / 2, run.size()), target, operations);
+      addOperationsForEvents(run.subList(0, run.size() / 2), target, operations);
+      addOperationsForEvents(run.subList(run.size() / 2, run.size()), target, operations);
     }
   }
 
@@ -99,7 +99,7 @@ final class Revisions {
         .setTxn(TxnRequest.newBuilder().addAllSuccess(operations));
   }
 
-  private static RequestOp operation(Event event) {
+  private static RequestOp toOperation(Event event) {
     return isDelete(event)
         ? RequestOp.newBuilder()
             .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key(event)))

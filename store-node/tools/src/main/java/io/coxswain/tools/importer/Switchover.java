@@ -77,7 +77,7 @@ final class Switchover {
           last.toBuilder()
               .setStep(Switch.Step.FENCING)
               .setFenceId(target.position().getClusterId()));
-      runWithDeadline(this::fenceAndOpen);
+      runWithDeadline(this::fenceEtcdAndOpenTarget);
     } catch (IOException | RuntimeException failed) {
       last = last.toBuilder().setMessage(Failures.describe(failed)).build();
     }
@@ -114,7 +114,7 @@ final class Switchover {
   }
 
   /// Unfences etcd if a timed-out fencing request took effect after its attempt had failed.
-  void liftLateFence() throws IOException {
+  void unfenceAfterFailedAttempt() throws IOException {
     if (last.getStep() == Switch.Step.FAILED
         && last.getFenceId() != 0
         && etcd.isFenced(last.getFenceId())
@@ -128,22 +128,22 @@ final class Switchover {
       throw new IOException("etcd has an active alarm; check it with etcdctl alarm list");
     }
     long began;
-    feed.reconcile(target);
+    feed.syncMetadata(target);
     do {
       began = System.nanoTime();
       catchUp(etcd.status());
     } while (System.nanoTime() - began > CAUGHT_UP_THRESHOLD.toNanos());
   }
 
-  private void fenceAndOpen() throws IOException {
+  private void fenceEtcdAndOpenTarget() throws IOException {
     long began = System.nanoTime();
     etcd.setFenced(last.getFenceId(), true);
     StatusResponse fenced = etcd.status();
     long revision = fenced.getHeader().getRevision();
     Future<HashKVResponse> hash = etcd.startHash();
     catchUp(fenced);
-    feed.reconcile(target);
-    compare(hash, target.remote().startHash());
+    feed.syncMetadata(target);
+    requireClustersMatch(hash, target.remote().startHash());
     if (!etcd.isFenced(last.getFenceId()) || etcd.status().getHeader().getRevision() != revision) {
       throw new IOException("the alarm that fences etcd was disarmed during the switchover");
     }
@@ -174,10 +174,10 @@ final class Switchover {
     }
   }
 
-  private void compare(Future<HashKVResponse> source, Future<HashKVResponse> copy)
+  private void requireClustersMatch(Future<HashKVResponse> source, Future<HashKVResponse> copy)
       throws IOException {
-    String inEtcd = describe(source);
-    String inTarget = describe(copy);
+    String inEtcd = awaitHashDescription(source);
+    String inTarget = awaitHashDescription(copy);
     if (!inEtcd.equals(inTarget)) {
       throw Feed.permanentFailure(
           "the keys differ: etcd has %s, the new cluster %s".formatted(inEtcd, inTarget));
@@ -195,7 +195,7 @@ final class Switchover {
     return inEtcd.isPresent() && !inEtcd.equals(target.authStatus());
   }
 
-  private static String describe(Future<HashKVResponse> hashing) throws IOException {
+  private static String awaitHashDescription(Future<HashKVResponse> hashing) throws IOException {
     HashKVResponse hash = Connection.await(hashing);
     // Treat a compaction at revision 1 like no compaction, because it has removed nothing.
     return "hash %s of revisions %d to %d"

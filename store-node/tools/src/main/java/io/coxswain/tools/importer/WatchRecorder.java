@@ -37,7 +37,7 @@ final class WatchRecorder {
 
   /// The last revision in the journal, or the revision before the watch's start if there is none
   /// yet. It is 0 before recording starts.
-  long head() {
+  long lastRevision() {
     return head;
   }
 
@@ -54,14 +54,14 @@ final class WatchRecorder {
       head = now;
     }
     try {
-      handleResponse(etcd.connection().call(this::next));
+      handleResponse(etcd.connection().call(this::readNextResponse));
     } catch (IOException failed) {
       stop();
       throw failed;
     }
   }
 
-  private WatchResponse next(Channel member) throws IOException {
+  private WatchResponse readNextResponse(Channel member) throws IOException {
     try {
       if (watch == null) {
         // Require a leader, or the watch on a partitioned member would stay silent forever.

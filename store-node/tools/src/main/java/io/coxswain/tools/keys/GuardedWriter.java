@@ -84,7 +84,7 @@ final class GuardedWriter {
   }
 
   /// The number of acknowledged changes.
-  long written() {
+  long writtenCount() {
     return written;
   }
 
@@ -103,14 +103,14 @@ final class GuardedWriter {
         commit(changes);
         changes.clear();
       } catch (IOException failed) {
-        if (!Failures.is(failed, WireError.TOO_MANY_OPS)
-            && !Failures.is(failed, WireError.REQUEST_TOO_LARGE)) {
+        if (!Failures.hasWireError(failed, WireError.TOO_MANY_OPS)
+            && !Failures.hasWireError(failed, WireError.REQUEST_TOO_LARGE)) {
           throw failed;
         }
         if (changes.size() == 1) {
           throw new IOException(
               "the key %s does not fit into a transaction; raise the members' --max-request-bytes, or put its value yourself"
-                  .formatted(KeyText.name(changes.getFirst().getCompare(0).getKey())),
+                  .formatted(KeyText.formatName(changes.getFirst().getCompare(0).getKey())),
               failed);
         }
         txnKeys = changes.size() / 2;

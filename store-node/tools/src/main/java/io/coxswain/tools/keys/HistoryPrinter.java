@@ -70,11 +70,11 @@ public final class HistoryPrinter {
         ROW,
         changed.getModRevision(),
         TIME.format(time),
-        change.user().isEmpty() ? "-" : KeyText.name(ByteString.copyFromUtf8(change.user())),
+        change.user().isEmpty() ? "-" : KeyText.formatName(ByteString.copyFromUtf8(change.user())),
         operation,
         change.request(),
-        KeyText.name(changed.getKey()),
-        value.map(bytes -> "  " + KeyText.value(bytes)).orElse(""));
+        KeyText.formatName(changed.getKey()),
+        value.map(bytes -> "  " + KeyText.formatValue(bytes)).orElse(""));
   }
 
   private void printJson(
@@ -84,7 +84,7 @@ public final class HistoryPrinter {
         "{\"revision\":%s,\"time\":\"%s\",\"user\":\"%s\",\"operation\":\"%s\",\"request\":\"%s\",\"key\":\"%s\"%s}%n",
         changed.getModRevision(),
         TIME.format(time),
-        KeyText.value(ByteString.copyFromUtf8(change.user()))
+        KeyText.formatValue(ByteString.copyFromUtf8(change.user()))
             .replace("\\", "\\\\")
             .replace("\"", "\\\""),
         operation,

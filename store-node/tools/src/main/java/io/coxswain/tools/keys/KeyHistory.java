@@ -12,7 +12,7 @@ import java.util.List;
 public record KeyHistory(KeyRange range, HistoryPrinter printer) implements LogScan.Applier {
   @Override
   public void apply(Replica state, List<ByteString> entries, Instant readAt) throws IOException {
-    state.applyObserved(
+    state.applyWithObserver(
         entries,
         change -> {
           if (range.contains(change.event().getKv().getKey())) {

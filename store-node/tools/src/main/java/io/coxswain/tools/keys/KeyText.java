@@ -40,15 +40,15 @@ public final class KeyText {
 
   /// Formats a key or user name for display, and truncates a long one. Spaces are escaped, so that
   /// the name cannot look like several columns.
-  public static String name(ByteString bytes) {
+  public static String formatName(ByteString bytes) {
     return bytes.size() > NAME_BYTES_MAX
-        ? "%s...(%d-bytes)".formatted(name(bytes.substring(0, NAME_BYTES_MAX)), bytes.size())
-        : value(bytes).replace(" ", "\\x20");
+        ? "%s...(%d-bytes)".formatted(formatName(bytes.substring(0, NAME_BYTES_MAX)), bytes.size())
+        : formatValue(bytes).replace(" ", "\\x20");
   }
 
   /// Formats a value for display. Printable characters are kept and all others are escaped. If the
   /// value is not valid UTF-8, all non-ASCII bytes are escaped too.
-  public static String value(ByteString bytes) {
+  public static String formatValue(ByteString bytes) {
     boolean unicode = bytes.isValidUtf8();
     Charset charset = unicode ? UTF_8 : ISO_8859_1;
     StringBuilder text = new StringBuilder();

@@ -64,7 +64,7 @@ public final class LiveCluster implements AutoCloseable {
   }
 
   /// The current number of keys, with the revision in the header.
-  RangeResponse count(KeyRange range) throws IOException {
+  RangeResponse countKeys(KeyRange range) throws IOException {
     RangeRequest.Builder request =
         RangeRequest.newBuilder().setKey(range.from()).setRangeEnd(range.rangeEnd());
     return call(KVGrpc.getRangeMethod(), request.setCountOnly(true).build());
@@ -72,7 +72,7 @@ public final class LiveCluster implements AutoCloseable {
 
   /// Returns the first page of a range. A request can limit only the number of keys, so the limit
   /// adapts to the size of the responses.
-  List<KeyValue> page(ByteString from, ByteString end, long revision) throws IOException {
+  List<KeyValue> readPage(ByteString from, ByteString end, long revision) throws IOException {
     RangeRequest.Builder request =
         RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setRevision(revision);
     while (true) {
@@ -133,8 +133,8 @@ public final class LiveCluster implements AutoCloseable {
     try {
       return connection.callWithRetries(calls);
     } catch (IOException failed) {
-      if (Failures.is(failed, WireError.USER_EMPTY)
-          || Failures.is(failed, WireError.PERMISSION_DENIED)) {
+      if (Failures.hasWireError(failed, WireError.USER_EMPTY)
+          || Failures.hasWireError(failed, WireError.PERMISSION_DENIED)) {
         throw new IOException(
             failed.getMessage() + "; pass --credentials of a user with the role root", failed);
       }

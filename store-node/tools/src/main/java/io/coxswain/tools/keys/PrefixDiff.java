@@ -34,7 +34,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
     }
 
     /// Whether the write takes the key away from its current lease.
-    boolean detaches() {
+    boolean detachesFromLease() {
       return needsWrite()
           && current.getLease() != 0
           && (action == Action.DELETE || current.getLease() != wanted.getLease());
@@ -47,11 +47,11 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
 
   /// Visits every key that exists in the past state or at this revision of the cluster, in key order.
   void visit(long revision, Visitor visitor) throws IOException {
-    Cursor before = new Cursor(prefix.from(), this::pastPage);
+    Cursor before = new Cursor(prefix.from(), this::readPageOfPastState);
     Cursor live =
-        new Cursor(prefix.from(), from -> cluster.page(from, prefix.rangeEnd(), revision));
+        new Cursor(prefix.from(), from -> cluster.readPage(from, prefix.rangeEnd(), revision));
     while (before.hasNext() || live.hasNext()) {
-      int order = order(before, live);
+      int order = compareNextKeys(before, live);
       KeyValue current = order < 0 ? KeyValue.getDefaultInstance() : live.next();
       visitor.visit(
           order > 0
@@ -60,7 +60,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
     }
   }
 
-  private static int order(Cursor left, Cursor right) {
+  private static int compareNextKeys(Cursor left, Cursor right) {
     if (left.hasNext() && right.hasNext()) {
       return ByteString.unsignedLexicographicalComparator().compare(left.key(), right.key());
     }
@@ -86,7 +86,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
     return new Difference(action, current, wanted, expired ? lease : 0);
   }
 
-  private List<KeyValue> pastPage(ByteString from) {
+  private List<KeyValue> readPageOfPastState(ByteString from) {
     List<KeyValue> page = new ArrayList<>();
     long[] bytes = {0};
     past.visitKeys(
@@ -101,7 +101,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
   }
 
   private interface Pages {
-    List<KeyValue> from(ByteString key) throws IOException;
+    List<KeyValue> readFrom(ByteString key) throws IOException;
   }
 
   private static final class Cursor {
@@ -110,7 +110,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
 
     Cursor(ByteString first, Pages pages) throws IOException {
       this.pages = pages;
-      this.page = new ArrayDeque<>(pages.from(first));
+      this.page = new ArrayDeque<>(pages.readFrom(first));
     }
 
     boolean hasNext() {
@@ -124,7 +124,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRest
     KeyValue next() throws IOException {
       KeyValue next = page.removeFirst();
       if (page.isEmpty()) {
-        page.addAll(pages.from(KeyRange.successor(next.getKey())));
+        page.addAll(pages.readFrom(KeyRange.successor(next.getKey())));
       }
       return next;
     }

@@ -57,16 +57,16 @@ public final class PrefixRestore {
     this.prefix = prefix;
     this.leases = leases;
     this.output = output;
-    this.start = cluster.count(prefix);
+    this.start = cluster.countKeys(prefix);
   }
 
   /// Lists the changes without writing them, and throws if they would exceed a limit or quota.
   public void dryRun(Replica past) throws IOException {
-    long revision = cluster.count(prefix).getHeader().getRevision();
+    long revision = cluster.countKeys(prefix).getHeader().getRevision();
     SpaceCheck space = cluster.spaceCheck();
     new PrefixDiff(prefix, past, cluster, leases)
         .visit(revision, difference -> recordDifference(difference, space));
-    summarize();
+    printSummary();
     space.requireEnoughSpace();
     output.messages().accept("This was a dry run: nothing was changed.");
   }
@@ -77,11 +77,11 @@ public final class PrefixRestore {
     Path puts = scratch.file("puts");
     SpaceCheck space;
     try {
-      space = plan(diff, deletes, puts);
+      space = planChanges(diff, deletes, puts);
     } catch (IOException failed) {
       throw new IOException("nothing was restored: " + Failures.describe(failed), failed);
     }
-    summarize();
+    printSummary();
     space.requireEnoughSpace();
     if (changeCount() == 0) {
       output.messages().accept("There is nothing to change.");
@@ -92,14 +92,14 @@ public final class PrefixRestore {
     GuardedWriter writer = new GuardedWriter(cluster, prefix, counts.size(), startRevision());
     try {
       // Deletions come first, so that a tenant at its key limit has room for the puts.
-      write(deletes, writer);
-      write(puts, writer);
+      applyPlannedChanges(deletes, writer);
+      applyPlannedChanges(puts, writer);
       writer.flush();
       verify(diff, writer.revision());
     } catch (IOException failed) {
       throw new IOException(
           "the restore is incomplete after %d of %d changes: %s. Run the command again to finish it, or with %s to undo it"
-              .formatted(writer.written(), changeCount(), Failures.describe(failed), undo),
+              .formatted(writer.writtenCount(), changeCount(), Failures.describe(failed), undo),
           failed);
     }
     output
@@ -113,8 +113,8 @@ public final class PrefixRestore {
 
   /// Writes the planned deletes and puts to files. It compares against the current revision,
   /// because the starting one may have been compacted during the replay.
-  private SpaceCheck plan(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
-    RangeResponse now = cluster.count(prefix);
+  private SpaceCheck planChanges(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
+    RangeResponse now = cluster.countKeys(prefix);
     if (now.getCount() != start.getCount()) {
       throw new ConcurrentWrite("the prefix");
     }
@@ -125,7 +125,7 @@ public final class PrefixRestore {
           now.getHeader().getRevision(),
           difference -> {
             if (difference.current().getModRevision() > startRevision()) {
-              throw new ConcurrentWrite(KeyText.name(difference.wanted().getKey()));
+              throw new ConcurrentWrite(KeyText.formatName(difference.wanted().getKey()));
             }
             recordDifference(difference, space);
             if (difference.needsWrite()) {
@@ -137,13 +137,13 @@ public final class PrefixRestore {
     return space;
   }
 
-  private void write(Path file, GuardedWriter writer) throws IOException {
+  private void applyPlannedChanges(Path file, GuardedWriter writer) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       for (TxnRequest change = TxnRequest.parseDelimitedFrom(in);
           change != null;
           change = TxnRequest.parseDelimitedFrom(in)) {
         writer.add(change);
-        output.progress().accept("wrote " + writer.written() + " of " + changeCount() + " changes");
+        output.progress().accept("wrote " + writer.writtenCount() + " of " + changeCount() + " changes");
       }
     }
   }
@@ -158,7 +158,7 @@ public final class PrefixRestore {
           if (difference.needsWrite()
               || (difference.action() == Action.SKIP
                   && difference.current().getModRevision() > startRevision())) {
-            throw new ConcurrentWrite(KeyText.name(difference.wanted().getKey()));
+            throw new ConcurrentWrite(KeyText.formatName(difference.wanted().getKey()));
           }
         });
   }
@@ -166,7 +166,7 @@ public final class PrefixRestore {
   private void recordDifference(Difference difference, SpaceCheck space) {
     space.add(difference);
     counts.add(difference.action());
-    detaches |= difference.detaches();
+    detaches |= difference.detachesFromLease();
     if (difference.action() == Action.SKIP) {
       skipsExpired |= difference.expiredLease() != 0;
       skipsLeased |= difference.expiredLease() == 0;
@@ -179,7 +179,7 @@ public final class PrefixRestore {
               "%-6s  %s%s"
                   .formatted(
                       difference.action().name().toLowerCase(Locale.ROOT),
-                      KeyText.name(difference.wanted().getKey()),
+                      KeyText.formatName(difference.wanted().getKey()),
                       leaseNote(difference)));
     }
   }
@@ -196,7 +196,7 @@ public final class PrefixRestore {
     return counts.size() - counts.count(Action.KEEP) - counts.count(Action.SKIP);
   }
 
-  private void summarize() {
+  private void printSummary() {
     Consumer<String> messages = output.messages();
     messages.accept(
         "%d to create, %d to update, %d to delete, %d skipped, %d unchanged."

@@ -92,7 +92,7 @@ final class SpaceCheck {
           "The cluster would use %d bytes, and its quota is %d. Raise the quota, or compact the history."
               .formatted(needed, quota));
     }
-    if (space.getKeysBytesMax() > 0 && freeKeyMemory() <= 0) {
+    if (space.getKeysBytesMax() > 0 && remainingKeyMemory() <= 0) {
       shortages.add(
           "The keys would take %d bytes of a member's memory, which has %d for them. Raise the members' memory limit."
               .formatted(space.getKeysBytes() + total.keyMemory, space.getKeysBytesMax()));
@@ -118,8 +118,8 @@ final class SpaceCheck {
               .formatted(tenant.getName(), keys, limits.getKeys()));
     }
     if ((limits.getBytes() > 0 || limits.getKeys() > 0)
-        && freeKeyMemory() <= space.getKeysBytesMax() / KEY_MEMORY_RESERVE_DIVISOR
-        && status.getKeyMemory().getUsed() + demand.keyMemory > freeKeyMemory()) {
+        && remainingKeyMemory() <= space.getKeysBytesMax() / KEY_MEMORY_RESERVE_DIVISOR
+        && status.getKeyMemory().getUsed() + demand.keyMemory > remainingKeyMemory()) {
       shortages.add(
           "The keys of the tenant %s would need the key memory that is reserved for smaller tenants. Raise the members' memory limit."
               .formatted(tenant.getName()));
@@ -127,7 +127,7 @@ final class SpaceCheck {
   }
 
   /// The key memory that would be free after the restore.
-  private long freeKeyMemory() {
+  private long remainingKeyMemory() {
     return space.getKeysBytesMax() - space.getKeysBytes() - total.keyMemory;
   }
 

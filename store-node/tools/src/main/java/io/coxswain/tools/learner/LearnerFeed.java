@@ -126,7 +126,7 @@ public final class LearnerFeed implements Feed {
             && member.getName().isEmpty()
             && member.getPeerURLsList().equals(List.of(url)));
     MemberAddResponse added =
-        call(cluster ->
+        callClusterService(cluster ->
             cluster.memberAdd(
                 MemberAddRequest.newBuilder().setIsLearner(true).addPeerURLs(url).build()));
     LearnerIdentity identity =
@@ -144,7 +144,7 @@ public final class LearnerFeed implements Feed {
   }
 
   private List<Member> members() throws IOException {
-    return call(cluster ->
+    return callClusterService(cluster ->
             cluster.memberList(MemberListRequest.newBuilder().setLinearizable(true).build()))
         .getMembersList();
   }
@@ -152,12 +152,12 @@ public final class LearnerFeed implements Feed {
   private void removeMembers(Predicate<Member> ours) throws IOException {
     for (Member member : members().stream().filter(ours).toList()) {
       var _ =
-          call(cluster ->
+          callClusterService(cluster ->
               cluster.memberRemove(MemberRemoveRequest.newBuilder().setID(member.getID()).build()));
     }
   }
 
-  private <T> T call(Function<ClusterGrpc.ClusterBlockingStub, T> call) throws IOException {
+  private <T> T callClusterService(Function<ClusterGrpc.ClusterBlockingStub, T> call) throws IOException {
     return etcd.connection()
         .call(member ->
             call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_TIMEOUT)));
@@ -197,10 +197,10 @@ public final class LearnerFeed implements Feed {
 
   /// Does nothing, because the Raft log carries all changes.
   @Override
-  public void reconcile(Target target) {}
+  public void syncMetadata(Target target) {}
 
   @Override
-  public void leave() throws IOException {
+  public void detachFromEtcd() throws IOException {
     if (self.getMemberId() != 0) {
       removeMembers(member -> member.getID() == self.getMemberId());
     }

@@ -134,7 +134,7 @@ final class PeerPort implements AutoCloseable {
         case "/raft/probing" ->
             respond(exchange, "{\"OK\":true,\"Now\":\"%s\"}".formatted(Instant.now()));
         case "/downgrade/enabled" -> respond(exchange, "false");
-        default -> handleRaft(exchange, isForUs(exchange.getRequestHeaders()) ? path : "");
+        default -> handleRaft(exchange, isAddressedToLearner(exchange.getRequestHeaders()) ? path : "");
       }
     } catch (IOException broken) {
       LOG.debug("a request from etcd failed", broken);
@@ -143,7 +143,7 @@ final class PeerPort implements AutoCloseable {
     }
   }
 
-  private boolean isForUs(Headers headers) {
+  private boolean isAddressedToLearner(Headers headers) {
     String to = headers.getFirst("X-Raft-To");
     return Long.toHexString(self.getClusterId()).equals(headers.getFirst(PeerWire.CLUSTER))
         && (to == null || to.equals(Long.toHexString(self.getMemberId())));

@@ -51,7 +51,7 @@ public final class Worker {
       consecutiveFailures = 0;
       return next;
     } catch (IOException | RuntimeException failed) {
-      Problem current = describe(failed);
+      Problem current = toProblem(failed);
       if (!current.equals(problem)) {
         LOG.atWarn()
             .addKeyValue("reason", current.getMessage())
@@ -65,7 +65,7 @@ public final class Worker {
     }
   }
 
-  private static Problem describe(Exception failed) {
+  private static Problem toProblem(Exception failed) {
     Problem.Builder problem = Problem.newBuilder();
     return switch (failed) {
       case StorageFailure _ ->
@@ -83,7 +83,7 @@ public final class Worker {
     return Optional.ofNullable(problem);
   }
 
-  public long failures() {
+  public long failureCount() {
     return failures.get();
   }
 

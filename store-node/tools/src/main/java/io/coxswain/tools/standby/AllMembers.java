@@ -35,7 +35,7 @@ final class AllMembers implements AutoCloseable {
   <T> List<T> call(MemberCall<T> read) throws IOException {
     List<Future<T>> calls;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      calls = tasks(read).stream().map(threads::submit).toList();
+      calls = prepareMemberCalls(read).stream().map(threads::submit).toList();
     }
     List<T> responses =
         calls.stream()
@@ -57,7 +57,7 @@ final class AllMembers implements AutoCloseable {
       Future<T> first =
           threads.submit(() -> {
             try (AllMembers members = new AllMembers(endpoints)) {
-              return threads.invokeAny(members.tasks(read));
+              return threads.invokeAny(members.prepareMemberCalls(read));
             }
           });
       return Optional.of(first.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
@@ -71,14 +71,14 @@ final class AllMembers implements AutoCloseable {
     }
   }
 
-  private <T> List<Callable<T>> tasks(MemberCall<T> read) throws IOException {
+  private <T> List<Callable<T>> prepareMemberCalls(MemberCall<T> read) throws IOException {
     if (callsLeft == 0) {
       close();
       channels = endpoints.connect();
       callsLeft = CALLS_PER_CHANNEL;
     }
     callsLeft--;
-    return channels.stream().<Callable<T>>map(member -> () -> read.on(member)).toList();
+    return channels.stream().<Callable<T>>map(member -> () -> read.execute(member)).toList();
   }
 
   @Override

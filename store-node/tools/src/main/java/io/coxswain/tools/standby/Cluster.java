@@ -15,7 +15,7 @@ public interface Cluster {
   StandbyStatus describe() throws IOException;
 
   /// Like [#describe], but returns empty unless the cluster responds within a short timeout.
-  Optional<StandbyStatus> describePromptly() throws IOException;
+  Optional<StandbyStatus> describeWithShortTimeout() throws IOException;
 
   /// Describes the members that respond, and fails if none does.
   List<DescribeResponse> members() throws IOException;
@@ -23,7 +23,7 @@ public interface Cluster {
   void disarm(AlarmMember alarm) throws IOException;
 
   /// Returns the status after the change, which may have had no effect.
-  StandbyStatus change(StandbyChange.Builder change) throws IOException;
+  StandbyStatus applyChange(StandbyChange.Builder change) throws IOException;
 
   /// Reads Raft entries from an index on. Returns empty if all members have discarded that entry.
   Optional<ReadLogResponse> readLog(long fromIndex) throws IOException;

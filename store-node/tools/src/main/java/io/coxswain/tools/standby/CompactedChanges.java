@@ -52,9 +52,9 @@ final class CompactedChanges {
     this.events = events;
   }
 
-  void list(GrpcCluster fenced) throws IOException {
+  void reportChanges(GrpcCluster fenced) throws IOException {
     var _ = fenced.call(this::scan);
-    while (hasInherited()) {
+    while (refillInheritedKeys()) {
       reportDeletion(inherited.remove());
     }
   }
@@ -63,18 +63,18 @@ final class CompactedChanges {
     Iterator<RangeStreamResponse> chunks =
         KVGrpc.newBlockingStub(fenced)
             .withDeadlineAfter(SCAN_TIMEOUT)
-            .rangeStream(keysFrom(fencedFrom).setRevision(compacted).setSerializable(true).build());
+            .rangeStream(rangeRequestFrom(fencedFrom).setRevision(compacted).setSerializable(true).build());
     while (chunks.hasNext()) {
       for (KeyValue found : chunks.next().getRangeResponse().getKvsList()) {
-        compare(found);
+        reportChangesUpTo(found);
         fencedFrom = found.getKey().concat(ZERO);
       }
     }
     return fencedFrom;
   }
 
-  private void compare(KeyValue found) throws IOException {
-    while (hasInherited() && KEY_ORDER.compare(inherited.element(), found.getKey()) <= 0) {
+  private void reportChangesUpTo(KeyValue found) throws IOException {
+    while (refillInheritedKeys() && KEY_ORDER.compare(inherited.element(), found.getKey()) <= 0) {
       ByteString key = inherited.remove();
       if (!key.equals(found.getKey())) {
         reportDeletion(key);
@@ -93,9 +93,9 @@ final class CompactedChanges {
             .build());
   }
 
-  private boolean hasInherited() throws IOException {
+  private boolean refillInheritedKeys() throws IOException {
     while (inherited.isEmpty() && !promotedFrom.isEmpty()) {
-      RangeRequest request = keysFrom(promotedFrom).setKeysOnly(true).setLimit(PAGE_KEYS).build();
+      RangeRequest request = rangeRequestFrom(promotedFrom).setKeysOnly(true).setLimit(PAGE_KEYS).build();
       RangeResponse page =
           promoted.call(member ->
               KVGrpc.newBlockingStub(member).withDeadlineAfter(PAGE_TIMEOUT).range(request));
@@ -109,7 +109,7 @@ final class CompactedChanges {
     return !inherited.isEmpty();
   }
 
-  private static RangeRequest.Builder keysFrom(ByteString key) {
+  private static RangeRequest.Builder rangeRequestFrom(ByteString key) {
     return RangeRequest.newBuilder().setKey(key).setRangeEnd(ZERO);
   }
 }

@@ -40,11 +40,11 @@ public final class ConnectionProblems {
     if (call == null) {
       return Failures.describe(failed);
     }
-    if (Failures.is(call, WireError.AUTH_FAILED)) {
+    if (Failures.hasWireError(call, WireError.AUTH_FAILED)) {
       return "the username or password in %s was rejected; after a password change, a standby needs the old one in the file previous-password"
           .formatted(origin);
     }
-    if (Failures.is(call, WireError.PERMISSION_DENIED) || Failures.is(call, WireError.USER_EMPTY)) {
+    if (Failures.hasWireError(call, WireError.PERMISSION_DENIED) || Failures.hasWireError(call, WireError.USER_EMPTY)) {
       return "%s must identify a user with the role root".formatted(origin);
     }
     if (isCausedBy(call, ConnectException.class)
@@ -58,7 +58,7 @@ public final class ConnectionProblems {
     }
     // Under TLS 1.3, a rejected client may see only that the connection is closed.
     if (isCausedBy(call, IOException.class)) {
-      return expiringBefore(credentials, Instant.now())
+      return warningIfExpiresBefore(credentials, Instant.now())
           .orElse(
               "the connection failed; if that persists, check the URL's scheme, and that the"
                   + " cluster trusts tls.crt in "
@@ -73,10 +73,10 @@ public final class ConnectionProblems {
 
   /// A warning if the client certificate is unreadable or expires within 30 days.
   public static Optional<String> certificateWarning(ClientCredentials credentials, Instant now) {
-    return expiringBefore(credentials, now.plus(EXPIRY_NOTICE));
+    return warningIfExpiresBefore(credentials, now.plus(EXPIRY_NOTICE));
   }
 
-  private static Optional<String> expiringBefore(ClientCredentials credentials, Instant limit) {
+  private static Optional<String> warningIfExpiresBefore(ClientCredentials credentials, Instant limit) {
     String file = ClientCredentials.CERTIFICATE + " in " + credentials.origin();
     try {
       Optional<String> text = credentials.read(ClientCredentials.CERTIFICATE);

@@ -21,10 +21,10 @@ final class Epochs {
 
   /// Whether either cluster names the other as its primary, predecessor or successor.
   static boolean shareHistory(StandbyStatus one, StandbyStatus other) {
-    return names(one.getState(), other) || names(other.getState(), one);
+    return refersTo(one.getState(), other) || refersTo(other.getState(), one);
   }
 
-  private static boolean names(StandbyState state, StandbyStatus other) {
+  private static boolean refersTo(StandbyState state, StandbyStatus other) {
     return LongStream.of(
             state.getPrimary().getIncarnation(),
             state.getPromotion().getPredecessor().getIncarnation(),
@@ -34,7 +34,7 @@ final class Epochs {
 
   /// Whether the last promotion of `promoted` supersedes the current epoch of `other`. If `other`
   /// is a replicating standby, its epoch is determined by the position that it has replayed.
-  static boolean isLater(StandbyStatus promoted, StandbyStatus other) {
+  static boolean hasLaterPromotion(StandbyStatus promoted, StandbyStatus other) {
     Promotion promotion = promoted.getState().getPromotion();
     LogPosition replayed = other.getState().getPrimary();
     if (replayed.getIndex() != 0) {

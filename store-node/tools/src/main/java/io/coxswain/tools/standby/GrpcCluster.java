@@ -50,17 +50,17 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   }
 
   private static StandbyStatus describe(Channel member) {
-    return standby(member).describe(DescribeStandbyRequest.getDefaultInstance());
+    return standbyStub(member).describe(DescribeStandbyRequest.getDefaultInstance());
   }
 
   @Override
-  public Optional<StandbyStatus> describePromptly() throws IOException {
+  public Optional<StandbyStatus> describeWithShortTimeout() throws IOException {
     return AllMembers.firstResponse(endpoints, GrpcCluster::describe, PROMPT_TIMEOUT);
   }
 
   @Override
   public List<DescribeResponse> members() throws IOException {
-    return explained(() -> members.call(MemberCall.describe(CALL_TIMEOUT)));
+    return runExplainingFailures(() -> members.call(MemberCall.describe(CALL_TIMEOUT)));
   }
 
   @Override
@@ -75,18 +75,18 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public StandbyStatus change(StandbyChange.Builder change) throws IOException {
-    return call(member -> standby(member).change(change.build()));
+  public StandbyStatus applyChange(StandbyChange.Builder change) throws IOException {
+    return call(member -> standbyStub(member).change(change.build()));
   }
 
-  private static StandbyGrpc.StandbyBlockingStub standby(Channel member) {
+  private static StandbyGrpc.StandbyBlockingStub standbyStub(Channel member) {
     return StandbyGrpc.newBlockingStub(member).withDeadlineAfter(CALL_TIMEOUT);
   }
 
   @Override
   public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
-    return Optional.of(explained(() -> log.read(fromIndex)))
-        .filter(read -> !LogReader.isReleased(fromIndex, read));
+    return Optional.of(runExplainingFailures(() -> log.read(fromIndex)))
+        .filter(read -> !LogReader.isEntryDiscarded(fromIndex, read));
   }
 
   @Override
@@ -96,20 +96,20 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
       // revision.
       var _ = describe(member);
       return MemberCall.freshHash(revision, HASH_TIMEOUT)
-          .emptyIf(failed -> Failures.is(failed, WireError.COMPACTED))
-          .on(member);
+          .emptyOnError(failed -> Failures.hasWireError(failed, WireError.COMPACTED))
+          .execute(member);
     });
   }
 
   public <T> T call(MemberCall<T> calls) throws IOException {
-    return explained(() -> connection.callAnyMember(calls));
+    return runExplainingFailures(() -> connection.callAnyMember(calls));
   }
 
   private interface Attempt<T> {
     T run() throws IOException;
   }
 
-  private <T> T explained(Attempt<T> attempt) throws IOException {
+  private <T> T runExplainingFailures(Attempt<T> attempt) throws IOException {
     try {
       return attempt.run();
     } catch (IOException | StatusRuntimeException failed) {

@@ -15,10 +15,10 @@ final class HistoryCheck {
   ///
   /// @return false if a compaction has made the hashes incomparable
   /// @throws Conflict if they differ
-  static boolean compare(Pair pair, Match match) throws IOException {
+  static boolean compareHashes(Pair pair, Match match) throws IOException {
     long revision = match.local().getRevision();
     // The standby was read first, so the primary can be behind it only if it has lost writes.
-    require(match.remote().getRevision() >= revision, pair, match);
+    requireNoDivergence(match.remote().getRevision() >= revision, pair, match);
     Optional<HashKVResponse> theirs = pair.remote().hash(revision);
     if (theirs.isEmpty()) {
       return false;
@@ -27,14 +27,14 @@ final class HistoryCheck {
     if (ours.isEmpty() || ours.get().getCompactRevision() != theirs.get().getCompactRevision()) {
       return false;
     }
-    require(ours.get().getHash() == theirs.get().getHash(), pair, match);
+    requireNoDivergence(ours.get().getHash() == theirs.get().getHash(), pair, match);
     return true;
   }
 
   /// Records a divergence and throws, unless `same` holds.
   ///
   /// @param match the state of the pair before the evidence was read
-  static void require(boolean same, Pair pair, Match match) throws IOException {
+  static void requireNoDivergence(boolean same, Pair pair, Match match) throws IOException {
     if (same) {
       return;
     }
@@ -46,7 +46,7 @@ final class HistoryCheck {
     pair.memory().recordDivergence(match.local());
     StandbyStatus standby =
         pair.local()
-            .change(
+            .applyChange(
                 StandbyChange.newBuilder()
                     .setDiverge(
                         StandbyChange.Diverge.newBuilder()

@@ -9,13 +9,13 @@ final class Incarnations {
   private Incarnations() {}
 
   /// Looks up `incarnation` among those that the cluster had before its quorum recoveries.
-  static Optional<EarlierIncarnation> findEnded(StandbyStatus cluster, long incarnation) {
+  static Optional<EarlierIncarnation> findEarlier(StandbyStatus cluster, long incarnation) {
     return cluster.getEarlierIncarnationsList().stream()
         .filter(earlier -> earlier.getIncarnation() == incarnation)
         .findFirst();
   }
 
   static boolean isCurrentOrEarlier(StandbyStatus cluster, long incarnation) {
-    return cluster.getIncarnation() == incarnation || findEnded(cluster, incarnation).isPresent();
+    return cluster.getIncarnation() == incarnation || findEarlier(cluster, incarnation).isPresent();
   }
 }

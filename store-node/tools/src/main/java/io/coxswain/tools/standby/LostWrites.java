@@ -66,7 +66,7 @@ public final class LostWrites {
     }
     // After a quorum recovery, the fenced cluster may have reused revisions that its successor has.
     long kept =
-        Incarnations.findEnded(old, predecessor)
+        Incarnations.findEarlier(old, predecessor)
             .map(EarlierIncarnation::getRevision)
             .orElse(Long.MAX_VALUE);
     long first = Math.min(promotion.getRevision(), kept) + 1;
@@ -74,7 +74,7 @@ public final class LostWrites {
     while (lost.next <= lost.last) {
       var _ = fenced.call(lost::watch);
       if (lost.next < lost.compactedBefore) {
-        new CompactedChanges(promoted, first, lost.compactedBefore, events).list(fenced);
+        new CompactedChanges(promoted, first, lost.compactedBefore, events).reportChanges(fenced);
         lost.next = lost.compactedBefore;
       }
     }

@@ -40,15 +40,15 @@ public record Pair(Cluster local, Cluster remote, PairMemory memory) {
             == (after.getState().getPrimary().getIndex() == 0);
   }
 
-  Cluster first(Match match) {
+  Cluster firstClusterOf(Match match) {
     return match.localIsSecond() ? remote : local;
   }
 
-  Cluster second(Match match) {
+  Cluster secondClusterOf(Match match) {
     return match.localIsSecond() ? local : remote;
   }
 
-  static StandbyChange.Builder fence(StandbyStatus target, StandbyStatus successor) {
+  static StandbyChange.Builder fenceRequest(StandbyStatus target, StandbyStatus successor) {
     return StandbyChange.newBuilder()
         .setFence(
             StandbyChange.Fence.newBuilder()

@@ -17,7 +17,7 @@ public final class PairMemory {
     highestRemoteRevision = Math.max(highestRemoteRevision, status.getRevision());
   }
 
-  synchronized Optional<StandbyStatus> remote() {
+  synchronized Optional<StandbyStatus> lastRemoteStatus() {
     return remote;
   }
 

@@ -43,7 +43,7 @@ public final class PairMonitor {
       if (++checksSinceComparison >= CHECKS_PER_COMPARISON) {
         // A comparison without a result is repeated after a tenth of the period.
         checksSinceComparison -= CHECKS_PER_COMPARISON / 10;
-        if (HistoryCheck.compare(pair, following.get())) {
+        if (HistoryCheck.compareHashes(pair, following.get())) {
           checksSinceComparison = 0;
         }
       }
@@ -55,11 +55,11 @@ public final class PairMonitor {
     ReplicatorReport.Builder next =
         ReplicatorReport.newBuilder().setBootstrap(BootstrapVerdict.REMOTE_SILENT);
     try {
-      next.setBootstrap(PairTable.bootstrapBeside(pair.describeRemote()));
+      next.setBootstrap(PairTable.bootstrapVerdict(pair.describeRemote()));
       next.setRemoteSupportedLevel(TakeoverCheck.supportedLevel(pair.remote()));
       Match match = pair.observe();
       next.setTakeover(TakeoverCheck.run(pair, match, dueRevision));
-      dueRevision = match.replicates() ? match.first().getRevision() : 0;
+      dueRevision = match.canReplicate() ? match.first().getRevision() : 0;
       return Optional.of(match);
     } catch (IOException failed) {
       next.getTakeoverBuilder()
@@ -68,7 +68,7 @@ public final class PairMonitor {
           .setMessage(Failures.describe(failed));
       return Optional.empty();
     } finally {
-      pair.memory().remote().ifPresent(next::setRemote);
+      pair.memory().lastRemoteStatus().ifPresent(next::setRemote);
       report = next.build();
     }
   }

@@ -75,13 +75,13 @@ public final class PairTable {
               PairState.FOLLOWING,
               (first, second) ->
                   isPrimary(first)
-                      && replays(second, first)
+                      && canReplayFrom(second, first)
                       && second.getState().getSuccessor() == 0,
               Action.REPLAY,
               "%2$s is the standby of %1$s"),
           new Row(
               PairState.SWITCHING,
-              (first, second) -> isDemotedFor(first, second) && replays(second, first),
+              (first, second) -> isDemotedFor(first, second) && canReplayFrom(second, first),
               Action.REPLAY,
               "%2$s is taking over, and both reject writes; finish its promotion"),
           new Row(
@@ -115,24 +115,24 @@ public final class PairTable {
     }
 
     /// Whether the second cluster can get all writes of the first, as a planned promotion requires.
-    boolean replicates() {
+    boolean canReplicate() {
       return row.action() == Action.ATTACH || row.action() == Action.REPLAY;
     }
 
     /// Whether the remote cluster is the primary that has replaced the local one.
-    boolean forbidsForce() {
+    boolean forbidsForcedPromotion() {
       return localIsSecond && (state() == PairState.SUPERSEDED || state() == PairState.FENCED);
     }
 
     /// Whether the local cluster is the primary, and the remote one cannot become one by itself.
-    boolean confirmsFence() {
+    boolean isLocalSolePrimary() {
       return !localIsSecond
           && Set.of(PairState.FENCED, PairState.FOLLOWING, PairState.DIVERGED).contains(state());
     }
 
     String message() {
       String recovery =
-          Incarnations.findEnded(first, second.getState().getPrimary().getIncarnation())
+          Incarnations.findEarlier(first, second.getState().getPrimary().getIncarnation())
               .filter(_ -> state() == PairState.DIVERGED)
               .map(ended ->
                   "a quorum recovery continued the primary from revision %d, and the standby is at revision %d: "
@@ -156,7 +156,7 @@ public final class PairTable {
   }
 
   /// Decides from the remote cluster's status whether a new, empty primary may be bootstrapped.
-  public static BootstrapVerdict bootstrapBeside(StandbyStatus remote) {
+  public static BootstrapVerdict bootstrapVerdict(StandbyStatus remote) {
     return remote.getRevision() > 1 || !remote.getState().equals(StandbyState.getDefaultInstance())
         ? BootstrapVerdict.REMOTE_HAS_DATA
         : BootstrapVerdict.REMOTE_EMPTY;
@@ -175,15 +175,15 @@ public final class PairTable {
     // within one incarnation.
     return isPrimary(first)
         && !isFenced(second)
-        && Epochs.isLater(first, second)
-        && !(isPrimary(second) && Epochs.isLater(second, first));
+        && Epochs.hasLaterPromotion(first, second)
+        && !(isPrimary(second) && Epochs.hasLaterPromotion(second, first));
   }
 
   private static boolean tookOverFrom(StandbyStatus first, StandbyStatus second) {
     Promotion promotion = first.getState().getPromotion();
     return isDemotedFor(second, first)
         && !promotion.getForced()
-        && Epochs.isLater(first, second)
+        && Epochs.hasLaterPromotion(first, second)
         && promotion.getPredecessor().getIndex() == second.getState().getDemotedIndex();
   }
 
@@ -193,11 +193,11 @@ public final class PairTable {
   }
 
   /// Whether the standby can continue to replay the Raft log of `source`.
-  private static boolean replays(StandbyStatus standby, StandbyStatus source) {
+  private static boolean canReplayFrom(StandbyStatus standby, StandbyStatus source) {
     StandbyState state = standby.getState();
     return state.getPrimary().getIncarnation() == source.getIncarnation()
         && state.getPrimary().getIndex() > 0
-        && !Epochs.isLater(source, standby)
+        && !Epochs.hasLaterPromotion(source, standby)
         && !state.getDiverged()
         && (state.getSuccessor() == 0 || state.getSuccessor() == standby.getIncarnation());
   }

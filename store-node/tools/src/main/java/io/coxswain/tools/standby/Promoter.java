@@ -43,7 +43,7 @@ public final class Promoter {
       return;
     }
     Match match = observe(standby);
-    if (!match.replicates() || !match.localIsSecond()) {
+    if (!match.canReplicate() || !match.localIsSecond()) {
       throw new Conflict(match.message());
     }
     if (PairTable.isPrimary(match.remote())) {
@@ -101,10 +101,10 @@ public final class Promoter {
     for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
       catchUp();
       Match match = pair.observe();
-      if (!match.replicates() || !match.localIsSecond()) {
+      if (!match.canReplicate() || !match.localIsSecond()) {
         throw new Conflict(match.message());
       }
-      if (replicator.hashesMatched() || HistoryCheck.compare(pair, match)) {
+      if (replicator.hashesMatched() || HistoryCheck.compareHashes(pair, match)) {
         return;
       }
     }
@@ -126,7 +126,7 @@ public final class Promoter {
   private void demoteAndPromote(StandbyStatus standby) throws IOException {
     StandbyStatus demoted =
         pair.remote()
-            .change(
+            .applyChange(
                 StandbyChange.newBuilder()
                     .setDemote(
                         StandbyChange.Demote.newBuilder().setSuccessor(standby.getIncarnation())));
@@ -134,7 +134,7 @@ public final class Promoter {
     catchUp();
     StandbyStatus promoted =
         pair.local()
-            .change(
+            .applyChange(
                 StandbyChange.newBuilder().setPromote(StandbyChange.Promote.getDefaultInstance()));
     if (promoted.getState().getRole() != Role.PRIMARY) {
       throw new Conflict(
@@ -149,11 +149,11 @@ public final class Promoter {
   /// @param unfence the consent to promote a fenced cluster
   public void forcePromotion(long bumpRevision, boolean unfence) throws IOException {
     StandbyStatus local = pair.local().describe();
-    Optional<StandbyStatus> remote = pair.remote().describePromptly();
+    Optional<StandbyStatus> remote = pair.remote().describeWithShortTimeout();
     if (remote.isPresent()) {
       pair.memory().recordRemote(remote.get());
       Match match = PairTable.match(local, remote.get());
-      if (match.forbidsForce()) {
+      if (match.forbidsForcedPromotion()) {
         throw new Conflict(
             "this cluster was not promoted, because its successor responds: " + match.message());
       }
@@ -166,33 +166,33 @@ public final class Promoter {
     if (PairTable.isPrimary(local)) {
       progress.accept("This cluster is already the primary.");
     } else {
-      force(local, bumpRevision, unfence);
+      applyForcedPromotion(local, bumpRevision, unfence);
     }
-    reportAfterForce();
+    fenceRemoteAndReport();
   }
 
-  private void force(StandbyStatus local, long bumpRevision, boolean unfence) throws IOException {
+  private void applyForcedPromotion(StandbyStatus local, long bumpRevision, boolean unfence) throws IOException {
     if (PairTable.isFenced(local) && !unfence) {
-      throw needsConsent();
+      throw unfenceRequiredError();
     }
     long bump = highestKnownRevision(local) - local.getRevision() + bumpRevision;
     StandbyStatus promoted =
         pair.local()
-            .change(
+            .applyChange(
                 StandbyChange.newBuilder()
                     .setForce(
                         StandbyChange.Force.newBuilder()
                             .setBumpRevision(bump)
                             .setUnlessFenced(!PairTable.isFenced(local))));
     if (!PairTable.isPrimary(promoted)) {
-      throw needsConsent();
+      throw unfenceRequiredError();
     }
     progress.accept(
         "This cluster is the primary, at revision %d. It lacks the other cluster's writes after revision %d."
             .formatted(promoted.getRevision(), promoted.getState().getPromotion().getRevision()));
   }
 
-  private static Conflict needsConsent() {
+  private static Conflict unfenceRequiredError() {
     return new Conflict(
         "this cluster is fenced, and lacks all writes of its successor. Nothing was changed. If the"
             + " successor is lost permanently, run standby promote --force --unfence.");
@@ -208,15 +208,15 @@ public final class Promoter {
         Math.max(local.getRevision(), successor), pair.memory().highestRemoteRevision());
   }
 
-  private void reportAfterForce() {
+  private void fenceRemoteAndReport() {
     try {
-      TakeoverCheck.afterForce(pair)
+      TakeoverCheck.checkAfterForcedPromotion(pair)
           .forEach(obstacle -> progress.accept("WARNING: %s.".formatted(obstacle.getMessage())));
       Match match = replicator.reconcileRoles();
-      if (match.confirmsFence() && match.state() == PairState.FENCED) {
+      if (match.isLocalSolePrimary() && match.state() == PairState.FENCED) {
         progress.accept(
             "The other cluster is fenced. The command lost-writes lists its extra writes.");
-      } else if (!match.replicates()) {
+      } else if (!match.canReplicate()) {
         progress.accept("WARNING: the other cluster is not fenced: %s.".formatted(match.message()));
       }
     } catch (IOException unreachable) {
@@ -235,7 +235,7 @@ public final class Promoter {
             "only one of two conflicting primaries can be fenced, but %s. Nothing was changed."
                 .formatted(match.message()));
       }
-      if (!PairTable.isFenced(pair.local().change(Pair.fence(match.local(), match.remote())))) {
+      if (!PairTable.isFenced(pair.local().applyChange(Pair.fenceRequest(match.local(), match.remote())))) {
         throw new IOException("this cluster was promoted or recovered meanwhile; check its status");
       }
     }

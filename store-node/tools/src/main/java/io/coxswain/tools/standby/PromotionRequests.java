@@ -64,7 +64,7 @@ public final class PromotionRequests {
     }
   }
 
-  public synchronized Optional<PromotionRequest> last() {
+  public synchronized Optional<PromotionRequest> lastRequest() {
     return last;
   }
 

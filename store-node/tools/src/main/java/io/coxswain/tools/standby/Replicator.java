@@ -67,7 +67,7 @@ public final class Replicator {
 
   public Progress step() throws IOException {
     Match match = reconcileRoles();
-    if (!match.replicates()) {
+    if (!match.canReplicate()) {
       throw new Conflict(match.message());
     }
     if (!match.localIsSecond()) {
@@ -78,7 +78,7 @@ public final class Replicator {
       return Progress.BEHIND;
     }
     for (int read = 0; read < READS_PER_STEP && isReplaying(); read++) {
-      if (follow(match) == Progress.CURRENT) {
+      if (replicateNextBatch(match) == Progress.CURRENT) {
         return Progress.CURRENT;
       }
     }
@@ -92,12 +92,12 @@ public final class Replicator {
     status = pair.local().describe();
     Match match = pair.observe(status);
     if (match.row().action() == PairTable.Action.FENCE) {
-      var _ = pair.second(match).change(Pair.fence(match.second(), match.first()));
+      var _ = pair.secondClusterOf(match).applyChange(Pair.fenceRequest(match.second(), match.first()));
       match = pair.observe();
     }
     status = match.local();
-    if (match.confirmsFence() && status.getState().getPromotion().getMustFence()) {
-      change(
+    if (match.isLocalSolePrimary() && status.getState().getPromotion().getMustFence()) {
+      applyLocalChange(
           StandbyChange.newBuilder()
               .setFenced(StandbyChange.Fenced.newBuilder().setStartIndex(Epochs.of(status))));
     }
@@ -105,7 +105,7 @@ public final class Replicator {
   }
 
   void attach(Match match) throws IOException {
-    change(
+    applyLocalChange(
         StandbyChange.newBuilder()
             .setAttach(
                 StandbyChange.Attach.newBuilder()
@@ -113,8 +113,8 @@ public final class Replicator {
                     .setStart(match.remote().getState().getPromotion().getStart())));
   }
 
-  private Progress follow(Match match) throws IOException {
-    LogPosition at = position();
+  private Progress replicateNextBatch(Match match) throws IOException {
+    LogPosition at = replayPosition();
     Optional<ReadLogResponse> read = pair.remote().readLog(at.getIndex() + 1);
     ReadLogResponse log = read.isPresent() ? read.get() : pair.remote().readLog(0).orElseThrow();
     if (log.getIncarnation() != at.getIncarnation()) {
@@ -122,21 +122,21 @@ public final class Replicator {
           "the remote members belong to different histories; check --remote-endpoints");
     }
     // The position was read first, so the primary can be behind it only if it has lost entries.
-    HistoryCheck.require(log.getAppliedIndex() >= at.getIndex(), pair, match);
+    HistoryCheck.requireNoDivergence(log.getAppliedIndex() >= at.getIndex(), pair, match);
     if (match.state() == PairState.FOLLOWING
         && !comparedClusterId.equals(OptionalLong.of(log.getClusterId()))) {
-      hashesMatched = HistoryCheck.compare(pair, match);
+      hashesMatched = HistoryCheck.compareHashes(pair, match);
       comparedClusterId = OptionalLong.of(log.getClusterId());
     }
     if (read.isEmpty()) {
       return replayArchive(log.getClusterId(), at);
     }
     replay(at.getIndex() + 1, log.getEntriesList());
-    if (!isReplaying() || position().getIndex() < log.getAppliedIndex()) {
+    if (!isReplaying() || replayPosition().getIndex() < log.getAppliedIndex()) {
       return Progress.BEHIND;
     }
-    HistoryCheck.require(
-        position().getIndex() > log.getAppliedIndex() || status.getRevision() == log.getRevision(),
+    HistoryCheck.requireNoDivergence(
+        replayPosition().getIndex() > log.getAppliedIndex() || status.getRevision() == log.getRevision(),
         pair,
         match);
     return Progress.CURRENT;
@@ -161,15 +161,15 @@ public final class Replicator {
   ///
   /// @return whether the standby accepts further entries
   private boolean replay(long firstIndex, List<ByteString> entries) throws IOException {
-    long incarnation = position().getIncarnation();
+    long incarnation = replayPosition().getIncarnation();
     long window = entries.size();
     while (isReplaying()) {
-      long next = position().getIndex() + 1;
+      long next = replayPosition().getIndex() + 1;
       long from = next - firstIndex;
       if (from < 0 || from >= entries.size()) {
         return from >= 0;
       }
-      change(
+      applyLocalChange(
           StandbyChange.newBuilder()
               .setReplay(
                   StandbyChange.Replay.newBuilder()
@@ -178,7 +178,7 @@ public final class Replicator {
                       .addAllEntries(
                           entries.subList(
                               (int) from, (int) Math.min(entries.size(), from + window)))));
-      window = Math.max(WINDOW_MIN, 2 * (position().getIndex() + 1 - next));
+      window = Math.max(WINDOW_MIN, 2 * (replayPosition().getIndex() + 1 - next));
     }
     return false;
   }
@@ -187,22 +187,22 @@ public final class Replicator {
     return status.getState().getRole() == Role.STANDBY
         && status.getState().getSuccessor() == 0
         && !status.getState().getDiverged()
-        && position().getIndex() != 0;
+        && replayPosition().getIndex() != 0;
   }
 
-  private LogPosition position() {
+  private LogPosition replayPosition() {
     return status.getState().getPrimary();
   }
 
-  private void change(StandbyChange.Builder change) throws IOException {
+  private void applyLocalChange(StandbyChange.Builder change) throws IOException {
     try {
-      status = pair.local().change(change);
+      status = pair.local().applyChange(change);
     } catch (IOException failed) {
-      if (!Failures.is(failed, WireError.NO_SPACE) || !SpaceAlarms.disarmIfRepaired(pair)) {
+      if (!Failures.hasWireError(failed, WireError.NO_SPACE) || !SpaceAlarms.disarmIfRepaired(pair)) {
         throw failed;
       }
       // Retry immediately, because a member that is still full soon raises the alarm again.
-      status = pair.local().change(change);
+      status = pair.local().applyChange(change);
     }
   }
 }

@@ -24,12 +24,12 @@ public final class TakeoverCheck {
   /// @param dueRevision the standby counts as behind if it has not reached this revision
   static TakeoverReport run(Pair pair, Match match, long dueRevision) throws IOException {
     TakeoverCheck check = new TakeoverCheck();
-    check.require(match.replicates(), Kind.PAIR_STATE, match.message());
-    if (match.replicates()) {
-      check.checkPosition(pair.first(match), match, dueRevision);
+    check.addObstacleUnless(match.canReplicate(), Kind.PAIR_STATE, match.message());
+    if (match.canReplicate()) {
+      check.checkPosition(pair.firstClusterOf(match), match, dueRevision);
       check.checkLimits(match.second().getLimits(), match.first().getLimits());
-      DescribeResponse primary = pair.first(match).members().getFirst();
-      pair.second(match).members().forEach(member -> check.checkMember(member, primary));
+      DescribeResponse primary = pair.firstClusterOf(match).members().getFirst();
+      pair.secondClusterOf(match).members().forEach(member -> check.checkMember(member, primary));
     }
     return TakeoverReport.newBuilder()
         .setState(match.state())
@@ -39,11 +39,11 @@ public final class TakeoverCheck {
 
   /// Runs the checks that need no call to the old primary, after a forced promotion of the local
   /// cluster.
-  static List<Obstacle> afterForce(Pair pair) throws IOException {
+  static List<Obstacle> checkAfterForcedPromotion(Pair pair) throws IOException {
     TakeoverCheck check = new TakeoverCheck();
     check.checkLimits(
         pair.local().describe().getLimits(),
-        pair.memory().remote().orElse(StandbyStatus.getDefaultInstance()).getLimits());
+        pair.memory().lastRemoteStatus().orElse(StandbyStatus.getDefaultInstance()).getLimits());
     pair.local().members().forEach(member -> check.checkMember(member, member));
     return List.copyOf(check.obstacles);
   }
@@ -60,7 +60,7 @@ public final class TakeoverCheck {
   private void checkPosition(Cluster primary, Match match, long dueRevision) throws IOException {
     long index =
         Math.max(match.second().getState().getPrimary().getIndex(), Epochs.of(match.first()));
-    require(
+    addObstacleUnless(
         match.second().getRevision() >= dueRevision && primary.readLog(index + 1).isPresent(),
         Kind.BEHIND,
         "the standby is too far behind its primary; check the replicator in the standby's site");
@@ -73,7 +73,7 @@ public final class TakeoverCheck {
 
   /// A limit is 0 if the member's release does not report it.
   private void checkLimit(String flag, long standby, long primary) {
-    require(
+    addObstacleUnless(
         standby == 0 || standby >= primary,
         Kind.REQUEST_LIMITS,
         "the standby rejects requests that the primary accepts; raise its %s from %d to %d"
@@ -83,36 +83,36 @@ public final class TakeoverCheck {
   private void checkMember(DescribeResponse member, DescribeResponse primary) {
     SpaceStatus space = member.getSpace();
     for (AlarmMember alarm : space.getAlarmsList()) {
-      add(
+      addObstacle(
           Kind.ALARM,
           "the standby has a %s alarm, which rejects writes; remove its cause, and disarm it"
               .formatted(alarm.getAlarm()));
     }
     String name = "member %s of the standby ".formatted(member.getIdentity().getName());
     long quota = space.getSettings().getQuotaBytes();
-    require(
+    addObstacleUnless(
         quota == 0 || primary.getSpace().getUsedBytes() < quota,
         Kind.CAPACITY,
         name + "has too small a quota for the data; raise it");
-    require(
+    addObstacleUnless(
         primary.getSpace().getKeysBytes() <= space.getKeysBytesMax(),
         Kind.CAPACITY,
         name + "has too little memory for the keys; give it more");
-    require(!space.getDiskIsLow(), Kind.CAPACITY, name + "has a nearly full disk; expand it");
+    addObstacleUnless(!space.getDiskIsLow(), Kind.CAPACITY, name + "has a nearly full disk; expand it");
     int level = primary.getIdentity().getClusterFeatureLevel();
-    require(
+    addObstacleUnless(
         member.getIdentity().getFeatureLevel() >= level,
         Kind.FEATURE_LEVEL,
         name + "does not support the primary's feature level %d; upgrade it".formatted(level));
   }
 
-  private void require(boolean condition, Kind kind, String message) {
+  private void addObstacleUnless(boolean condition, Kind kind, String message) {
     if (!condition) {
-      add(kind, message);
+      addObstacle(kind, message);
     }
   }
 
-  private void add(Kind kind, String message) {
+  private void addObstacle(Kind kind, String message) {
     obstacles.add(Obstacle.newBuilder().setKind(kind).setMessage(message).build());
   }
 }

@@ -30,7 +30,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
       Path part =
           Files.createDirectories(directory.resolve(UNFINISHED), permissions("rwxrwx---"))
               .resolve(UUID.randomUUID().toString());
-      removeAbandoned(directory.resolve(UNFINISHED));
+      removeAbandonedTempFiles(directory.resolve(UNFINISHED));
       try {
         try (OutputStream out =
             Files.newOutputStream(Files.createFile(part, permissions("rw-rw----")))) {
@@ -47,7 +47,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
         sync(above);
       }
     } catch (IOException failed) {
-      throw failure("written", failed);
+      throw toStorageFailure("written", failed);
     }
   }
 
@@ -64,7 +64,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
     }
   }
 
-  private static void removeAbandoned(Path directory) throws IOException {
+  private static void removeAbandonedTempFiles(Path directory) throws IOException {
     try (Stream<Path> parts = Files.list(directory)) {
       for (Path part : parts.toList()) {
         if (Files.getLastModifiedTime(part)
@@ -84,7 +84,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
     } catch (NoSuchFileException missing) {
       throw new StorageFailure("there is no " + locationOf(key), missing);
     } catch (IOException failed) {
-      throw failure("read", failed);
+      throw toStorageFailure("read", failed);
     }
   }
 
@@ -99,7 +99,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
     } catch (NoSuchFileException nothingYet) {
       return List.of();
     } catch (IOException failed) {
-      throw failure("listed", failed);
+      throw toStorageFailure("listed", failed);
     }
   }
 
@@ -108,7 +108,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
     try {
       Files.deleteIfExists(root.resolve(key));
     } catch (IOException failed) {
-      throw failure("cleaned up", failed);
+      throw toStorageFailure("cleaned up", failed);
     }
   }
 
@@ -117,7 +117,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
     return root.resolve(key).toString();
   }
 
-  private StorageFailure failure(String verb, IOException cause) {
+  private StorageFailure toStorageFailure(String verb, IOException cause) {
     String reason =
         cause instanceof FileSystemException named ? named.getReason() : cause.getMessage();
     return new StorageFailure(

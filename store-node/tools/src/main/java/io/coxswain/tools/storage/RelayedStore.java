@@ -75,15 +75,15 @@ public record RelayedStore(
 
   @Override
   public void put(String key, Path content) throws IOException {
-    throw readOnly(key);
+    throw readOnlyError(key);
   }
 
   @Override
   public void delete(String key) throws IOException {
-    throw readOnly(key);
+    throw readOnlyError(key);
   }
 
-  private StorageFailure readOnly(String key) {
+  private StorageFailure readOnlyError(String key) {
     return new StorageFailure(
         locationOf(key) + " cannot be changed through the backup agent", null);
   }

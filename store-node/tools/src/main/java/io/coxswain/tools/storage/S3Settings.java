@@ -75,7 +75,7 @@ public record S3Settings(
     } else if (usesWebIdentity()) {
       // Also trust the default CAs: STS can be at AWS while the bucket uses a private CA.
       client.credentialsProvider(
-          webIdentity(HttpConnections.client(proxies, HttpConnections.withDefaultCas(trusted))));
+          createWebIdentityProvider(HttpConnections.client(proxies, HttpConnections.withDefaultCas(trusted))));
     }
     return client.build();
   }
@@ -83,12 +83,12 @@ public record S3Settings(
   private Region effectiveRegion() {
     return Region.of(
         Optional.ofNullable(region)
-            .or(() -> variable("AWS_REGION"))
-            .or(() -> variable("AWS_DEFAULT_REGION"))
+            .or(() -> environmentVariable("AWS_REGION"))
+            .or(() -> environmentVariable("AWS_DEFAULT_REGION"))
             .orElse("us-east-1"));
   }
 
-  private Optional<String> variable(String name) {
+  private Optional<String> environmentVariable(String name) {
     return Optional.ofNullable(environment.get(name))
         .map(String::strip)
         .filter(value -> !value.isEmpty());
@@ -97,18 +97,18 @@ public record S3Settings(
   /// Whether to use a web identity token. Access keys in the environment take precedence, as in the
   /// SDK's chain.
   private boolean usesWebIdentity() {
-    return variable("AWS_WEB_IDENTITY_TOKEN_FILE").isPresent()
-        && variable("AWS_ROLE_ARN").isPresent()
-        && variable("AWS_ACCESS_KEY_ID").isEmpty();
+    return environmentVariable("AWS_WEB_IDENTITY_TOKEN_FILE").isPresent()
+        && environmentVariable("AWS_ROLE_ARN").isPresent()
+        && environmentVariable("AWS_ACCESS_KEY_ID").isEmpty();
   }
 
   /// Creates the web identity provider. The SDK's default chain would call STS without the
   /// configured proxy and CA, and fall back to the node's role if STS rejects the token.
-  private AwsCredentialsProvider webIdentity(SdkHttpClient http) {
+  private AwsCredentialsProvider createWebIdentityProvider(SdkHttpClient http) {
     StsClient sts =
         StsClient.builder()
             .httpClient(http)
-            .region(variable("AWS_REGION").map(Region::of).orElseGet(this::effectiveRegion))
+            .region(environmentVariable("AWS_REGION").map(Region::of).orElseGet(this::effectiveRegion))
             .credentialsProvider(AnonymousCredentialsProvider.create())
             .build();
     return StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(sts).build();

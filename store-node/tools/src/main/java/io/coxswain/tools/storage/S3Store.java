@@ -66,7 +66,7 @@ public final class S3Store implements ObjectStore {
                   .ssekmsKeyId(settings.kmsKeyId()),
           RequestBody.fromBytes(whole));
     } catch (SdkException | UncheckedIOException failed) {
-      throw failure(
+      throw toStorageFailure(
           "written",
           isClosedDuringUpload(failed) ? probeUploadError(prefix + key).orElse(failed) : failed);
     }
@@ -83,7 +83,7 @@ public final class S3Store implements ObjectStore {
   /// permissions and has no body, so its error does arrive.
   private Optional<RuntimeException> probeUploadError(String key) {
     try {
-      abort(key, beginUpload(key));
+      abortUpload(key, beginUpload(key));
       return Optional.empty();
     } catch (AwsServiceException refused) {
       return Optional.of(refused);
@@ -105,7 +105,7 @@ public final class S3Store implements ObjectStore {
 
   /// Aborts a multipart upload. A failure is only logged, because the caller has its own error to
   /// report. The cleanup is then left to the bucket's lifecycle rule.
-  private void abort(String key, String upload) {
+  private void abortUpload(String key, String upload) {
     try {
       client.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload));
     } catch (SdkException failed) {
@@ -130,7 +130,7 @@ public final class S3Store implements ObjectStore {
       client.completeMultipartUpload(end ->
           end.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
     } catch (IOException | RuntimeException failed) {
-      abort(key, upload);
+      abortUpload(key, upload);
       throw failed;
     }
   }
@@ -157,7 +157,7 @@ public final class S3Store implements ObjectStore {
     } catch (NoSuchKeyException missing) {
       throw new StorageFailure("there is no " + locationOf(key), missing);
     } catch (SdkException | IOException | UncheckedIOException failed) {
-      throw failure("read", failed);
+      throw toStorageFailure("read", failed);
     }
   }
 
@@ -186,7 +186,7 @@ public final class S3Store implements ObjectStore {
       }
       return List.of();
     } catch (SdkException | UncheckedIOException failed) {
-      throw failure("listed", failed);
+      throw toStorageFailure("listed", failed);
     }
   }
 
@@ -195,7 +195,7 @@ public final class S3Store implements ObjectStore {
     try {
       client.deleteObject(delete -> delete.bucket(bucket).key(prefix + key));
     } catch (SdkException | UncheckedIOException failed) {
-      throw failure("cleaned up", failed);
+      throw toStorageFailure("cleaned up", failed);
     }
   }
 
@@ -204,7 +204,7 @@ public final class S3Store implements ObjectStore {
     return "s3://%s/%s%s".formatted(bucket, prefix, key);
   }
 
-  private StorageFailure failure(String verb, Exception cause) {
+  private StorageFailure toStorageFailure(String verb, Exception cause) {
     String reason =
         switch (cause) {
           case AwsServiceException refused when refused.awsErrorDetails().errorCode() == null ->

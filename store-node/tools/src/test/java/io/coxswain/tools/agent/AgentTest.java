@@ -67,7 +67,7 @@ class AgentTest {
     for (int i = 0; i < count; i++) {
       cluster.index += 3;
       now = now.plusSeconds(600);
-      pauses = agent.steps().stream().map(Supplier::get).toList();
+      pauses = agent.workerSteps().stream().map(Supplier::get).toList();
     }
     return pauses;
   }
@@ -116,7 +116,7 @@ class AgentTest {
       cluster.index += 10;
       cluster.released = cluster.index;
       now = now.plusSeconds(10);
-      for (Supplier<Duration> step : agent.steps()) {
+      for (Supplier<Duration> step : agent.workerSteps()) {
         var _ = step.get();
       }
     }
@@ -125,7 +125,7 @@ class AgentTest {
   @Test
   void gapSnapshotsCountApartAndDisplaceNoOtherBackup() throws IOException {
     rounds(7);
-    agent.request("before-upgrade");
+    agent.requestBackup("before-upgrade");
     rounds(2);
     List<Manifest> before = archive().backups();
     Instant beforeGaps = now;
@@ -168,7 +168,7 @@ class AgentTest {
     rounds(2);
     now = now.plus(Duration.ofHours(1));
     gaps(1);
-    agent.request("one");
+    agent.requestBackup("one");
     gaps(1);
     assertThat(archive().backups()).hasSize(3).noneMatch(Manifest::getClosesGap);
   }
@@ -215,7 +215,7 @@ class AgentTest {
     Instant inGap = now.plusSeconds(1);
     cluster.index += 10;
     cluster.released = cluster.index;
-    var _ = agent.steps().getFirst().get();
+    var _ = agent.workerSteps().getFirst().get();
     assertThat(agent.report().getGap()).isTrue();
     rounds(2);
     assertThat(agent.report().getGap()).isFalse();
@@ -257,7 +257,7 @@ class AgentTest {
   void aPausedAgentTakesWhatIsRequestedOnce() throws IOException {
     for (int life = 0; life < 2; life++) {
       agent = start(true);
-      agent.request("one");
+      agent.requestBackup("one");
       rounds(10);
     }
     assertThat(archive().backups()).extracting(Manifest::getRequest).containsExactly("one");

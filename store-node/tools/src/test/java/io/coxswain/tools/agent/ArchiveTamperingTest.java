@@ -173,7 +173,7 @@ class ArchiveTamperingTest {
     for (int round = 0; round < rounds; round++) {
       cluster.index += 3;
       now = now.plusSeconds(600);
-      for (var step : agent.steps()) {
+      for (var step : agent.workerSteps()) {
         var _ = step.get();
       }
     }

@@ -72,7 +72,7 @@ class ChainVerifierTest {
     backup.stepAfter(UNTIL_DUE);
     assertThat(backup.problems()).contains("failed verification", cause);
     assertThat(backup.report().getGap()).isTrue();
-    assertThat(backup.agent.failures()).isOne();
+    assertThat(backup.agent.failureCount()).isOne();
 
     backup.rounds(2);
     assertThat(backup.latest(1)).isEqualTo(backup.cluster.content());

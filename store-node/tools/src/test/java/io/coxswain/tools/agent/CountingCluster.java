@@ -34,7 +34,7 @@ final class CountingCluster implements Source {
   /// Added to the hash that it tells.
   int hashError;
 
-  /// The compacted revision that [#hash()] reports.
+  /// The compacted revision that [#hashKeys()] reports.
   long compacted;
 
   /// The entries from each index on consist of this text and their index.
@@ -87,14 +87,14 @@ final class CountingCluster implements Source {
   }
 
   @Override
-  public Hash hash() {
+  public Hash hashKeys() {
     hashes++;
     return new Hash(
         read(0).getAppliedIndex(), told().toBuilder().setCompactRevision(compacted).build());
   }
 
   @Override
-  public HashKVResponse snapshot(OutputStream file) throws IOException {
+  public HashKVResponse saveSnapshot(OutputStream file) throws IOException {
     snapshots++;
     state().save(file);
     return told();
@@ -144,7 +144,7 @@ final class CountingCluster implements Source {
     }
 
     @Override
-    public void applyObserved(List<ByteString> entries, Consumer<Change> observer) {
+    public void applyWithObserver(List<ByteString> entries, Consumer<Change> observer) {
       throw new UnsupportedOperationException("this state has no keys");
     }
 

@@ -56,7 +56,7 @@ class HistoriesTest {
       backup.restart();
     }
     assertThat(backup.store.below("c0/")).isEqualTo(earlier);
-    assertThat(backup.archives().withBackups()).extracting(Archive::number).containsExactly(1, 2);
+    assertThat(backup.archives().listWithBackups()).extracting(Archive::number).containsExactly(1, 2);
     assertThat(backup.archive(2).backups())
         .extracting(Manifest::getIncarnation)
         .containsExactly(8L, 8L);
@@ -67,10 +67,10 @@ class HistoriesTest {
     backup.rounds(2);
     cluster.index += 3;
     String lost = cluster.content();
-    var _ = backup.agent.steps().getFirst().get();
+    var _ = backup.agent.workerSteps().getFirst().get();
     cluster.bootstrapAgain(8, 50);
-    var _ = backup.agent.steps().getFirst().get();
-    var _ = backup.agent.steps().getLast().get();
+    var _ = backup.agent.workerSteps().getFirst().get();
+    var _ = backup.agent.workerSteps().getLast().get();
     assertThat(backup.report().hasRestorableUntil()).isFalse();
     backup.rounds(3);
     assertThat(backup.latest(1)).isEqualTo(lost);
@@ -155,13 +155,13 @@ class HistoriesTest {
     backup.rounds(1);
     backup.downgradeArchive();
     String earlier = cluster.content();
-    Optional<String> first = Optional.of(Archive.idAt(backup.now));
+    Optional<String> first = Optional.of(Archive.backupIdAt(backup.now));
     cluster.bootstrapAgain(0, cluster.index + 2);
     backup.restart();
-    var _ = backup.agent.steps().getFirst().get();
+    var _ = backup.agent.workerSteps().getFirst().get();
     cluster.index += 2;
-    var _ = backup.agent.steps().getFirst().get();
-    var _ = backup.agent.steps().get(1).get();
+    var _ = backup.agent.workerSteps().getFirst().get();
+    var _ = backup.agent.workerSteps().get(1).get();
     backup.restart();
     backup.rounds(3);
 
@@ -199,7 +199,7 @@ class HistoriesTest {
     backup.restart();
     for (int i = 0; i < 30; i++) {
       cluster.index += 2;
-      for (var step : (i % 3 == 0 ? first : backup.agent).steps()) {
+      for (var step : (i % 3 == 0 ? first : backup.agent).workerSteps()) {
         var _ = step.get();
       }
     }

@@ -75,7 +75,7 @@ class ManifestsTest {
   void aClusterThatIsTooNewIsNotBackedUp() {
     Map<String, ByteString> stored = backup.store.below("");
     backup.cluster.format = 99;
-    backup.agent.request("one");
+    backup.agent.requestBackup("one");
     backup.rounds(2);
     assertThat(backup.problems()).startsWith(TOO_NEW + ": the cluster");
     assertThat(backup.store.objects).isEqualTo(stored);

@@ -72,7 +72,7 @@ final class SteppedAgent {
 
   void stepAfter(Duration pause) {
     now = now.plus(pause);
-    for (Supplier<Duration> step : agent.steps()) {
+    for (Supplier<Duration> step : agent.workerSteps()) {
       var _ = step.get();
     }
   }

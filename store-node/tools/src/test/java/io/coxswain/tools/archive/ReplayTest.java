@@ -51,7 +51,7 @@ class ReplayTest {
   private Replay replayTo(long revision) throws IOException {
     var target = new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.of(revision));
     var replay = new Replay(archive, Manifest.getDefaultInstance(), state, target, Long.MAX_VALUE);
-    replay.apply(archive.chainAfter(0).segments().getFirst());
+    replay.apply(archive.contiguousSegmentsAfter(0).segments().getFirst());
     return replay;
   }
 
@@ -100,7 +100,7 @@ class ReplayTest {
     }
 
     @Override
-    public void applyObserved(List<ByteString> entries, Consumer<Change> observer) {
+    public void applyWithObserver(List<ByteString> entries, Consumer<Change> observer) {
       throw new UnsupportedOperationException("this state has no keys");
     }
 

@@ -128,7 +128,7 @@ final class ArchivedMember implements AutoCloseable {
     agent =
         new Agent(
             new Agent.Parts(
-                source, archives, id, ToolSupport::load, scratch, InstantSource.system()),
+                source, archives, id, ToolSupport::loadSnapshot, scratch, InstantSource.system()),
             new Policy(
                 "", new Schedule("0 0 29 2 *"), new Retention(10, Optional.empty()), true, false));
     snapshot("first");
@@ -136,11 +136,11 @@ final class ArchivedMember implements AutoCloseable {
 
   void snapshot(String name) throws InterruptedException {
     Agent running = requireNonNull(agent);
-    running.request(name);
+    running.requestBackup(name);
     member.await(
         "a snapshot",
         () -> {
-          for (var step : running.steps()) {
+          for (var step : running.workerSteps()) {
             var _ = step.get();
           }
           return running.report().getBackupsList().stream()

@@ -18,12 +18,12 @@ class KeyTextTest {
         "\\xe2\\x80\\xae\\xc2\\x9b"
       })
   void aPrintedKeyIsAValidArgument(String printed) {
-    assertThat(KeyText.name(KeyText.parse(printed))).isEqualTo(printed);
+    assertThat(KeyText.formatName(KeyText.parse(printed))).isEqualTo(printed);
   }
 
   @Test
   void aLongKeyIsTruncated() {
-    assertThat(KeyText.name(KeyText.parse("k".repeat(5000))))
+    assertThat(KeyText.formatName(KeyText.parse("k".repeat(5000))))
         .isEqualTo("k".repeat(1024) + "...(5000-bytes)");
   }
 

@@ -158,7 +158,7 @@ final class BackupWorld {
         .map(member -> member.state().range(RangeQuery.ofRange(ZERO, ZERO)))
         .max(Comparator.comparingLong(RangeAnswer::revision))
         .ifPresent(keys -> moments.add(new Moment(now(), keys, told.get())));
-    for (Supplier<Duration> step : agent.steps()) {
+    for (Supplier<Duration> step : agent.workerSteps()) {
       if (random.chance(0.6)) {
         var _ = step.get();
       }

@@ -45,13 +45,13 @@ record SimulatedSource(SimulatedCluster cluster, AtomicLong told) implements Sou
   }
 
   @Override
-  public Hash hash() throws IOException {
+  public Hash hashKeys() throws IOException {
     AppliedState state = currentState();
     return new Hash(state.position().index(), hashOf(state));
   }
 
   @Override
-  public HashKVResponse snapshot(OutputStream file) throws IOException {
+  public HashKVResponse saveSnapshot(OutputStream file) throws IOException {
     AppliedState state = currentState();
     HashKVResponse hash = hashOf(state);
     ExportLane.Source member = state::scanStore;

@@ -82,7 +82,7 @@ public final class FailoverWorld implements LongConsumer {
       case 2 -> model.flush(cluster);
       case 3 -> damage(site);
       case 4, 5 -> {
-        if (sites.get(1 - site).role().isPrimary() && !match(site).replicates()) {
+        if (sites.get(1 - site).role().isPrimary() && !match(site).canReplicate()) {
           seed(site);
         }
       }
@@ -262,7 +262,7 @@ public final class FailoverWorld implements LongConsumer {
       promoter(0, true).fenceLocal();
     }
     int standby = sites.get(0).role().isPrimary() ? 1 : 0;
-    if (!match(standby).replicates()) {
+    if (!match(standby).canReplicate()) {
       seed(standby);
     }
     assertThat(sites.get(1 - standby).put("last", "write")).isTrue();

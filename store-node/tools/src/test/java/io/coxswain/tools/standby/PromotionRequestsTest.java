@@ -31,7 +31,7 @@ class PromotionRequestsTest {
     requests.accept("planned");
 
     assertThat(started).hasSize(1);
-    assertThat(requests.last())
+    assertThat(requests.lastRequest())
         .contains(request("planned", State.FAILED, "the primary is unreachable"));
   }
 
@@ -39,10 +39,10 @@ class PromotionRequestsTest {
   void aForcedPromotionOvertakesASwitchoverThatHangs() {
     requests.accept("planned");
     requests.accept("force-1");
-    assertThat(requests.last()).contains(request("force-1", State.RUNNING, ""));
+    assertThat(requests.lastRequest()).contains(request("force-1", State.RUNNING, ""));
 
     started.reversed().forEach(Runnable::run);
-    assertThat(requests.last()).contains(request("force-1", State.SUCCEEDED, "First. Second."));
+    assertThat(requests.lastRequest()).contains(request("force-1", State.SUCCEEDED, "First. Second."));
   }
 
   @Test

@@ -109,7 +109,7 @@ class ReplicatorTest {
   void aPrimaryThatIsDemotedBeforeItsStandbyHasAttachedCanStillBeFollowed() throws IOException {
     new Promoter(west.pairedWith(east), printed::add).switchOver();
     west.state.put("a", "1");
-    west.change(
+    west.applyChange(
         StandbyChange.newBuilder().setDemote(StandbyChange.Demote.newBuilder().setSuccessor(EAST)));
 
     new Promoter(east.pairedWith(west), printed::add).switchOver();
@@ -300,9 +300,9 @@ class ReplicatorTest {
             Scratch.createIn(directory));
     Archive archive = archives.get("c0", 1);
     archive.putSnapshot(
-        Archive.idAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
+        Archive.backupIdAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
     archive.putManifest(
-        Manifest.newBuilder().setId(Archive.idAt(Instant.EPOCH)).setIncarnation(EAST).build());
+        Manifest.newBuilder().setId(Archive.backupIdAt(Instant.EPOCH)).setIncarnation(EAST).build());
     return archives;
   }
 

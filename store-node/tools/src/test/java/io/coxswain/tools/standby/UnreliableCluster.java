@@ -52,7 +52,7 @@ final class UnreliableCluster implements Cluster {
   }
 
   @Override
-  public Optional<StandbyStatus> describePromptly() {
+  public Optional<StandbyStatus> describeWithShortTimeout() {
     try {
       return Optional.of(describe());
     } catch (IOException _) {
@@ -81,7 +81,7 @@ final class UnreliableCluster implements Cluster {
   }
 
   @Override
-  public StandbyStatus change(StandbyChange.Builder change) throws IOException {
+  public StandbyStatus applyChange(StandbyChange.Builder change) throws IOException {
     return disturbed(() -> {
       StandbyStatus before = state.describe();
       StandbyStatus after = state.change(change.build());

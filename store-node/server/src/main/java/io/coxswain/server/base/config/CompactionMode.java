@@ -45,11 +45,11 @@ public sealed interface CompactionMode {
       return OFF;
     }
     return periodic
-        ? periodic(number ? retention + "h" : retention)
+        ? parsePeriodic(number ? retention + "h" : retention)
         : new Revisions(Long.parseLong(retention));
   }
 
-  private static CompactionMode periodic(String retention) {
+  private static CompactionMode parsePeriodic(String retention) {
     try {
       Duration kept = GoDuration.parse(retention);
       return kept.isZero() ? OFF : new Periodic(kept);

@@ -52,7 +52,7 @@ final class ConfigFile {
     if (!Settings.Collector.isKnown(key)) {
       into.warn(Settings.Collector.unknownFlagMessage(key, displayName) + " It is ignored.");
     } else if (hasValue(value)) {
-      into.put(key, text(key, value, displayName), displayName);
+      into.put(key, toFlagValue(key, value, displayName), displayName);
     }
   }
 
@@ -101,7 +101,7 @@ final class ConfigFile {
     };
   }
 
-  private static String text(String key, YamlValue value, String displayName) {
+  private static String toFlagValue(String key, YamlValue value, String displayName) {
     if (value instanceof Section && Flag.byKey(key).isPresent()) {
       throw new ConfigRefused(displayName + " must be one value, not a section.");
     }
@@ -123,7 +123,7 @@ final class ConfigFile {
   private static String normalizeNumber(Flag.Kind kind, String text) {
     return switch (kind) {
       case NUMBER -> toPlainNumber(text);
-      case DURATION -> nanoseconds(toPlainNumber(text));
+      case DURATION -> addNanosUnitIfMissing(toPlainNumber(text));
       case TEXT, BOOLEAN, URLS -> text;
     };
   }
@@ -134,7 +134,7 @@ final class ConfigFile {
         : text;
   }
 
-  private static String nanoseconds(String text) {
+  private static String addNanosUnitIfMissing(String text) {
     try {
       return GoText.parseLong(text) + "ns";
     } catch (NumberFormatException withUnit) {

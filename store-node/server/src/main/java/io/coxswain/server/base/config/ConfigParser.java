@@ -55,22 +55,22 @@ final class ConfigParser {
         walDir(dataDir),
         SiteFlags.read(settings, urls.listenPeer()),
         urls,
-        bootstrap(cluster),
+        parseBootstrap(cluster),
         new NodeConfig.Timing(
-            integer(HEARTBEAT_INTERVAL),
-            integer(ELECTION_TIMEOUT),
-            settings.oneOf(Flag.TEMPO, List.of("observe", "auto")).equals("auto"),
-            settings.oneOf(Flag.TEMPO_PROFILE, List.of("standard", "fast")).equals("fast")),
-        limits(),
+            parseInt(HEARTBEAT_INTERVAL),
+            parseInt(ELECTION_TIMEOUT),
+            settings.requireOneOf(Flag.TEMPO, List.of("observe", "auto")).equals("auto"),
+            settings.requireOneOf(Flag.TEMPO_PROFILE, List.of("standard", "fast")).equals("fast")),
+        parseLimits(),
         new NodeConfig.Grpc(
-            numberOrDefault(MAX_CONCURRENT_STREAMS),
-            duration(GRPC_KEEPALIVE_MIN_TIME),
-            duration(GRPC_KEEPALIVE_INTERVAL),
-            duration(GRPC_KEEPALIVE_TIMEOUT)),
-        features(),
-        tls(urls, dataDir),
-        auth(),
-        logging(),
+            parseLongOrDefault(MAX_CONCURRENT_STREAMS),
+            parseDuration(GRPC_KEEPALIVE_MIN_TIME),
+            parseDuration(GRPC_KEEPALIVE_INTERVAL),
+            parseDuration(GRPC_KEEPALIVE_TIMEOUT)),
+        parseFeatures(),
+        parseTls(urls, dataDir),
+        parseAuth(),
+        parseLogging(),
         warnings);
   }
 
@@ -80,8 +80,8 @@ final class ConfigParser {
     if (given.isEmpty()) {
       return "";
     }
-    Path data = path(DATA_DIR, dataDir);
-    Path log = path(Flag.WAL_DIR, given);
+    Path data = parsePath(DATA_DIR, dataDir);
+    Path log = parsePath(Flag.WAL_DIR, given);
     if (log.equals(data.resolve("member/wal"))) {
       return "";
     }
@@ -93,7 +93,7 @@ final class ConfigParser {
     return given;
   }
 
-  private static Path path(Flag flag, String text) {
+  private static Path parsePath(Flag flag, String text) {
     try {
       return Path.of(text).toAbsolutePath().normalize();
     } catch (InvalidPathException wrong) {
@@ -102,19 +102,19 @@ final class ConfigParser {
     }
   }
 
-  private NodeConfig.Tls tls(NodeConfig.Urls urls, String dataDir) {
+  private NodeConfig.Tls parseTls(NodeConfig.Urls urls, String dataDir) {
     TlsFlags flags = new TlsFlags(settings, dataDir);
     return new NodeConfig.Tls(
-        flags.clients(
+        flags.readClientSettings(
             Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics())
                 .flatMap(List::stream)
                 .toList()),
-        flags.peers(urls.listenPeer()));
+        flags.readPeerSettings(urls.listenPeer()));
   }
 
-  private NodeConfig.Auth auth() {
-    Duration ttl = Duration.ofSeconds(numberOrDefault(AUTH_TOKEN_TTL));
-    int cost = integer(BCRYPT_COST);
+  private NodeConfig.Auth parseAuth() {
+    Duration ttl = Duration.ofSeconds(parseLongOrDefault(AUTH_TOKEN_TTL));
+    int cost = parseInt(BCRYPT_COST);
     if (cost < BCRYPT_COST_MIN || cost > BCRYPT_COST_MAX) {
       warnings.add("--bcrypt-cost is out of range; passwords are hashed at the default cost of 10");
       cost = Integer.parseInt(BCRYPT_COST.defaultValue());
@@ -125,21 +125,21 @@ final class ConfigParser {
         settings.isTrue(CLIENT_CERT_AUTH));
   }
 
-  private NodeConfig.Bootstrap bootstrap(InitialCluster cluster) {
-    String state = settings.oneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
+  private NodeConfig.Bootstrap parseBootstrap(InitialCluster cluster) {
+    String state = settings.requireOneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
     Optional<DiscoverySettings> discovery =
-        DiscoverySettings.read(settings, duration(Flag.DISCOVERY_REQUEST_TIMEOUT));
+        DiscoverySettings.read(settings, parseDuration(Flag.DISCOVERY_REQUEST_TIMEOUT));
     return new NodeConfig.Bootstrap(
         cluster,
         NodeConfig.Bootstrap.State.valueOf(state.toUpperCase(Locale.ROOT)),
         settings.get(discovery.isPresent() ? Flag.DISCOVERY_TOKEN : INITIAL_CLUSTER_TOKEN),
-        recovery(),
+        parseRecovery(),
         QuorumSurvivors.read(settings.get(QUORUM_SURVIVORS)),
-        RestoreConfig.stageName(settings.get(Flag.TAKE_STAGED)),
+        RestoreConfig.validateStageName(settings.get(Flag.TAKE_STAGED)),
         discovery);
   }
 
-  private NodeConfig.Bootstrap.Recovery recovery() {
+  private NodeConfig.Bootstrap.Recovery parseRecovery() {
     boolean force = settings.isTrue(FORCE_NEW_CLUSTER);
     boolean recover = settings.isTrue(RECOVER_QUORUM);
     if (force && recover) {
@@ -154,27 +154,27 @@ final class ConfigParser {
             : NodeConfig.Bootstrap.Recovery.NONE;
   }
 
-  private NodeConfig.Limits limits() {
-    long quota = number(QUOTA_BACKEND_BYTES);
+  private NodeConfig.Limits parseLimits() {
+    long quota = parseLong(QUOTA_BACKEND_BYTES);
     if (quota > QUOTA_BYTES_ADVISED_MAX) {
       warnings.add(
           "--quota-backend-bytes is above 8 GiB; a replacement member will take a long"
               + " time to catch up");
     }
     return new NodeConfig.Limits(
-        numberOrDefault(SNAPSHOT_COUNT),
-        numberOrDefault(SNAPSHOT_CATCHUP_ENTRIES),
+        parseLongOrDefault(SNAPSHOT_COUNT),
+        parseLongOrDefault(SNAPSHOT_CATCHUP_ENTRIES),
         quota == 0 ? NodeConfig.Limits.QUOTA_BYTES_DEFAULT : Math.max(quota, 0),
-        integer(MAX_TXN_OPS),
-        integer(MAX_REQUEST_BYTES),
-        integer(MAX_LEARNERS),
+        parseInt(MAX_TXN_OPS),
+        parseInt(MAX_REQUEST_BYTES),
+        parseInt(MAX_LEARNERS),
         settings.isTrue(STRICT_RECONFIG_CHECK),
-        number(SNAPSHOT_BYTES_PER_SECOND));
+        parseLong(SNAPSHOT_BYTES_PER_SECOND));
   }
 
   /// As in etcd, 0 selects the default, and a value below the minimum is raised to the minimum.
   private Duration progressInterval() {
-    Duration configured = duration(WATCH_PROGRESS_NOTIFY_INTERVAL);
+    Duration configured = parseDuration(WATCH_PROGRESS_NOTIFY_INTERVAL);
     if (configured.isZero()) {
       return GoDuration.parse(WATCH_PROGRESS_NOTIFY_INTERVAL.defaultValue());
     }
@@ -185,54 +185,54 @@ final class ConfigParser {
     return configured;
   }
 
-  private NodeConfig.Features features() {
+  private NodeConfig.Features parseFeatures() {
     FeatureGates gates = FeatureGates.parse(settings.get(FEATURE_GATES), warnings);
     return new NodeConfig.Features(
         progressInterval(),
-        duration(WARNING_APPLY_DURATION),
-        settings.oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
+        parseDuration(WARNING_APPLY_DURATION),
+        settings.requireOneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
         settings.isTrue(ENABLE_GRPC_GATEWAY),
         new NodeConfig.Checks(
             gates.isOn(FeatureGate.INITIAL_CORRUPT_CHECK),
-            duration(CORRUPT_CHECK_TIME),
+            parseDuration(CORRUPT_CHECK_TIME),
             gates.isOn(FeatureGate.COMPACT_HASH_CHECK),
-            duration(COMPACT_HASH_CHECK_TIME)),
-        compaction(),
+            parseDuration(COMPACT_HASH_CHECK_TIME)),
+        parseCompaction(),
         new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST)),
         gates.isOn(FeatureGate.LEASE_CHECKPOINT),
         WarmUpMode.valueOf(
             settings
-                .oneOf(Flag.WARM_UP, List.of("idle", "off", "training"))
+                .requireOneOf(Flag.WARM_UP, List.of("idle", "off", "training"))
                 .toUpperCase(Locale.ROOT)),
         settings.isTrue(Flag.REDIRECT_CLIENTS));
   }
 
-  private CompactionMode compaction() {
-    String mode = settings.oneOf(AUTO_COMPACTION_MODE, List.of("periodic", "revision"));
+  private CompactionMode parseCompaction() {
+    String mode = settings.requireOneOf(AUTO_COMPACTION_MODE, List.of("periodic", "revision"));
     return CompactionMode.parse(mode.equals("periodic"), settings.get(AUTO_COMPACTION_RETENTION));
   }
 
-  private NodeConfig.Logging logging() {
-    List<String> outputs = outputs();
+  private NodeConfig.Logging parseLogging() {
+    List<String> outputs = parseLogOutputs();
     return new NodeConfig.Logging(
-        level(),
-        settings.oneOf(LOG_FORMAT, List.of("json", "console")).equals("json")
+        parseLogLevel(),
+        settings.requireOneOf(LOG_FORMAT, List.of("json", "console")).equals("json")
             ? NodeConfig.Logging.Format.JSON
             : NodeConfig.Logging.Format.CONSOLE,
         outputs,
         LogRotation.read(settings, outputs));
   }
 
-  private NodeConfig.Logging.Level level() {
+  private NodeConfig.Logging.Level parseLogLevel() {
     String word = settings.get(LOG_LEVEL).toLowerCase(Locale.ROOT);
     String level = LEVEL_ALIASES.getOrDefault(word, word);
     return Stream.of(NodeConfig.Logging.Level.values())
         .filter(known -> known.name().equalsIgnoreCase(level))
         .findFirst()
-        .orElseThrow(() -> settings.notOneOf(LOG_LEVEL, "debug, info, warn, error, panic, fatal"));
+        .orElseThrow(() -> settings.invalidChoiceError(LOG_LEVEL, "debug, info, warn, error, panic, fatal"));
   }
 
-  private List<String> outputs() {
+  private List<String> parseLogOutputs() {
     Set<String> outputs = new LinkedHashSet<>();
     for (String output : settings.get(LOG_OUTPUTS).split(",", -1)) {
       switch (output.strip()) {
@@ -248,8 +248,8 @@ final class ConfigParser {
     return outputs.isEmpty() ? List.of(NodeConfig.Logging.STDERR) : List.copyOf(outputs);
   }
 
-  private int integer(Flag flag) {
-    long value = number(flag);
+  private int parseInt(Flag flag) {
+    long value = parseLong(flag);
     if (value != (int) value) {
       throw new ConfigRefused("%s is out of range: %d.".formatted(flag.option(), value));
     }
@@ -257,12 +257,12 @@ final class ConfigParser {
   }
 
   /// Treats 0 as unset, as etcd and gRPC-Go do.
-  private long numberOrDefault(Flag flag) {
-    long value = number(flag);
+  private long parseLongOrDefault(Flag flag) {
+    long value = parseLong(flag);
     return value == 0 ? GoText.parseLong(flag.defaultValue()) : value;
   }
 
-  private long number(Flag flag) {
+  private long parseLong(Flag flag) {
     String value = settings.get(flag);
     try {
       return GoText.parseLong(value);
@@ -272,7 +272,7 @@ final class ConfigParser {
     }
   }
 
-  private Duration duration(Flag flag) {
+  private Duration parseDuration(Flag flag) {
     String value = settings.get(flag);
     try {
       Duration duration = GoDuration.parse(value);

@@ -32,7 +32,7 @@ public enum FeatureGate {
     this.stage = stage;
   }
 
-  static Optional<FeatureGate> named(String name) {
+  static Optional<FeatureGate> findByName(String name) {
     return Arrays.stream(values()).filter(gate -> gate.gateName.equals(name)).findFirst();
   }
 

@@ -28,7 +28,7 @@ record FeatureGates(Map<FeatureGate, Boolean> values) {
                 .formatted(Flag.FEATURE_GATES.option(), text));
       }
       FeatureGate gate =
-          FeatureGate.named(name)
+          FeatureGate.findByName(name)
               .orElseThrow(() -> new ConfigRefused("unrecognized feature gate: " + name));
       if (!gate.isSupported()) {
         warnings.add("the feature gate %s is accepted and ignored".formatted(name));

@@ -43,16 +43,16 @@ public record LogRotation(
     }
     Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     section.values().forEach((name, value) -> values.put(name, value.text()));
-    long mebibytes = number(values, "maxsize");
+    long mebibytes = parseNumber(values, "maxsize");
     return new LogRotation(
         (mebibytes == 0 ? MEBIBYTES_DEFAULT : mebibytes) << 20,
-        number(values, "maxage"),
-        number(values, "maxbackups"),
+        parseNumber(values, "maxage"),
+        parseNumber(values, "maxbackups"),
         isTrue(values, "localtime"),
         isTrue(values, "compress"));
   }
 
-  private static int number(Map<String, String> values, String name) {
+  private static int parseNumber(Map<String, String> values, String name) {
     String text = values.getOrDefault(name, "0");
     if (!text.matches("[0-9]{1,6}")) {
       throw new IllegalArgumentException(name + " is not a number from 0 to 999999");

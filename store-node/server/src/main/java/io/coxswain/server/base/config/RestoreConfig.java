@@ -111,11 +111,11 @@ public record RestoreConfig(
     }
     return new RestoreConfig(
         file,
-        bump(flags),
+        parseBumpRevision(flags),
         isTrue(flags, SKIP),
         users(flags),
         follows(flags),
-        stageName(flags.getOrDefault(STAGE, "")),
+        validateStageName(flags.getOrDefault(STAGE, "")),
         member);
   }
 
@@ -123,7 +123,7 @@ public record RestoreConfig(
     if (!isTrue(flags, STANDBY)) {
       return isTrue(flags, IMPORTING) ? Follows.ETCD : Follows.NONE;
     }
-    if (isTrue(flags, IMPORTING) || bump(flags) > 0 || users(flags) != Users.KEEP) {
+    if (isTrue(flags, IMPORTING) || parseBumpRevision(flags) > 0 || users(flags) != Users.KEEP) {
       throw new ConfigRefused(
           "--standby keeps the primary's revisions and users; remove --importing and --users, and"
               + " set --bump-revision to 0.");
@@ -140,7 +140,7 @@ public record RestoreConfig(
     }
   }
 
-  static String stageName(String text) {
+  static String validateStageName(String text) {
     if (!text.matches("[\\w-]{0,64}")) {
       throw new ConfigRefused(
           "the name of a staged restore must be at most 64 letters, digits and dashes, was \"%s\"."
@@ -149,7 +149,7 @@ public record RestoreConfig(
     return text;
   }
 
-  private static long bump(Map<String, String> flags) {
+  private static long parseBumpRevision(Map<String, String> flags) {
     String text = flags.getOrDefault(BUMP, "0");
     if (!text.matches("\\d{1,16}")) {
       throw new ConfigRefused(

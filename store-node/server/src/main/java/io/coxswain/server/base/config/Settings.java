@@ -35,15 +35,15 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
     return Stream.of(get(flag).split(",", -1)).filter(item -> !item.isEmpty()).toList();
   }
 
-  String oneOf(Flag flag, List<String> allowed) {
+  String requireOneOf(Flag flag, List<String> allowed) {
     String value = get(flag);
     if (!allowed.contains(value)) {
-      throw notOneOf(flag, String.join(", ", allowed));
+      throw invalidChoiceError(flag, String.join(", ", allowed));
     }
     return value;
   }
 
-  ConfigRefused notOneOf(Flag flag, String allowed) {
+  ConfigRefused invalidChoiceError(Flag flag, String allowed) {
     return new ConfigRefused(
         "%s must be one of %s, was \"%s\".".formatted(flag.option(), allowed, get(flag)));
   }

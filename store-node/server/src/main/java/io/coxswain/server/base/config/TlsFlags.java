@@ -55,7 +55,7 @@ final class TlsFlags {
   /// Reads the TLS settings for client connections.
   ///
   /// @param listening the client, client HTTP and metrics listen URLs
-  TlsSettings clients(List<URI> listening) {
+  TlsSettings readClientSettings(List<URI> listening) {
     Optional<KeyPair> given = serverKeyPair(CERT_FILE, KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
@@ -79,7 +79,7 @@ final class TlsFlags {
         protocols());
   }
 
-  TlsSettings peers(List<URI> listening) {
+  TlsSettings readPeerSettings(List<URI> listening) {
     Optional<KeyPair> given = serverKeyPair(PEER_CERT_FILE, PEER_KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(PEER_AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
@@ -96,7 +96,7 @@ final class TlsFlags {
     if (!names.isEmpty() && !commonNames.isEmpty()) {
       throw new ConfigRefused(
           "AllowedCNs and AllowedHostnames are mutually exclusive (cns=%s, hostnames=%s)"
-              .formatted(quoted(commonNames), quoted(names)));
+              .formatted(formatQuotedList(commonNames), formatQuotedList(names)));
     }
     return new TlsSettings(
         given,
@@ -122,14 +122,14 @@ final class TlsFlags {
   /// Describes the self-signed certificate to generate. Returns empty if auto-TLS is off, a
   /// certificate is given, or no URL uses TLS.
   private Optional<SelfSigned> selfSigned(
-      Flag wanted, Optional<KeyPair> given, List<URI> listening) {
+      Flag autoTlsFlag, Optional<KeyPair> given, List<URI> listening) {
     List<String> hosts =
         listening.stream()
             .filter(Endpoint::isTls)
             .map(url -> Endpoint.of(url).map(Endpoint::host).orElse("localhost"))
             .distinct()
             .toList();
-    if (!settings.isTrue(wanted) || given.isPresent() || hosts.isEmpty()) {
+    if (!settings.isTrue(autoTlsFlag) || given.isPresent() || hosts.isEmpty()) {
       return Optional.empty();
     }
     String years = settings.get(SELF_SIGNED_CERT_VALIDITY);
@@ -178,8 +178,8 @@ final class TlsFlags {
   }
 
   private TlsSettings.Protocols protocols() {
-    int min = version(TLS_MIN_VERSION, 0);
-    int max = version(TLS_MAX_VERSION, VERSIONS.size() - 1);
+    int min = versionIndex(TLS_MIN_VERSION, 0);
+    int max = versionIndex(TLS_MAX_VERSION, VERSIONS.size() - 1);
     if (min > max) {
       throw new ConfigRefused(
           "min version (%s) is greater than max version (%s)"
@@ -200,11 +200,11 @@ final class TlsFlags {
         VERSIONS.subList(min, max + 1).stream()
             .map(version -> version.replace("TLS", "TLSv"))
             .toList(),
-        suites.isEmpty() ? List.of() : suites(suites, max == VERSIONS.size() - 1),
+        suites.isEmpty() ? List.of() : resolveCipherSuites(suites, max == VERSIONS.size() - 1),
         omitted);
   }
 
-  private int version(Flag flag, int unset) {
+  private int versionIndex(Flag flag, int unset) {
     String version = settings.get(flag);
     if (version.isEmpty()) {
       return unset;
@@ -218,7 +218,7 @@ final class TlsFlags {
 
   /// Validates the requested cipher suites. The TLS 1.3 suites are not configurable, and are added
   /// whenever TLS 1.3 is enabled.
-  private static List<String> suites(List<String> wanted, boolean tls13Enabled) {
+  private static List<String> resolveCipherSuites(List<String> wanted, boolean tls13Enabled) {
     Set<String> suites = new LinkedHashSet<>();
     for (String given : wanted) {
       String name = given.endsWith(SHORT_CHACHA) ? given + "_SHA256" : given;
@@ -236,7 +236,7 @@ final class TlsFlags {
         .toList();
   }
 
-  private static String quoted(List<String> names) {
+  private static String formatQuotedList(List<String> names) {
     return names.stream()
         .map(name -> "\"" + name + "\"")
         .collect(Collectors.joining(" ", "[", "]"));

@@ -42,21 +42,21 @@ public sealed interface TokenSettings {
     for (int i = 1; i < parts.length; i++) {
       String[] pair = parts[i].split("=", -1);
       if (pair.length != 2 || options.put(pair[0], pair[1]) != null) {
-        throw invalid(text, "options must have the form name=value and must not repeat");
+        throw invalidOptionsError(text, "options must have the form name=value and must not repeat");
       }
     }
     return switch (parts[0]) {
       case "" -> new None();
       case "simple" -> new Simple(simpleTtl);
-      case "jwt" -> jwt(text, options, warnings);
-      default -> throw invalid(text, "it must begin with simple or jwt");
+      case "jwt" -> parseJwt(text, options, warnings);
+      default -> throw invalidOptionsError(text, "it must begin with simple or jwt");
     };
   }
 
-  private static Jwt jwt(String text, Map<String, String> options, List<String> warnings) {
+  private static Jwt parseJwt(String text, Map<String, String> options, List<String> warnings) {
     String method = options.getOrDefault("sign-method", "");
     if (!METHODS.contains(method)) {
-      throw invalid(text, "sign-method must be one of " + String.join(", ", sorted(METHODS)));
+      throw invalidOptionsError(text, "sign-method must be one of " + String.join(", ", sorted(METHODS)));
     }
     String publicKey = options.getOrDefault("pub-key", "");
     String privateKey = options.getOrDefault("priv-key", "");
@@ -73,7 +73,7 @@ public sealed interface TokenSettings {
       Duration ttl = options.containsKey("ttl") ? GoDuration.parse(options.get("ttl")) : JWT_TTL;
       return new Jwt(method, publicKey, privateKey, ttl);
     } catch (IllegalArgumentException notADuration) {
-      throw invalid(text, "ttl must be a duration such as 10m");
+      throw invalidOptionsError(text, "ttl must be a duration such as 10m");
     }
   }
 
@@ -81,7 +81,7 @@ public sealed interface TokenSettings {
     return words.stream().sorted().toList();
   }
 
-  private static ConfigRefused invalid(String text, String why) {
+  private static ConfigRefused invalidOptionsError(String text, String why) {
     return new ConfigRefused(
         "auth: invalid auth options: --auth-token=%s: %s.".formatted(text, why));
   }

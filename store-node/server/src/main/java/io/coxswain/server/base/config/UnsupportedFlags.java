@@ -49,7 +49,7 @@ final class UnsupportedFlags {
           "v",
           "vv");
 
-  private static final Map<String, Unserved> BY_KEY = table();
+  private static final Map<String, Unserved> BY_KEY = buildTable();
 
   private UnsupportedFlags() {}
 
@@ -95,7 +95,7 @@ final class UnsupportedFlags {
           "experimental-stop-grpc-service-on-defrag",
           "experimental-enable-distributed-tracing");
 
-  private static Map<String, Unserved> table() {
+  private static Map<String, Unserved> buildTable() {
     Map<String, Unserved> table = new TreeMap<>();
     ignoreIrrelevantFlags(table);
     ignoreFixedBehaviourFlags(table);

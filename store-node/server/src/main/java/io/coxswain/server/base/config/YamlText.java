@@ -51,7 +51,7 @@ final class YamlText {
           VALUES_MAX,
           "values");
       Iterator<Node> documents = new Yaml().composeAll(new StringReader(text)).iterator();
-      return documents.hasNext() ? new YamlText().value(documents.next()) : Section.EMPTY;
+      return documents.hasNext() ? new YamlText().convertWithinLimits(documents.next()) : Section.EMPTY;
     } catch (MarkedYAMLException malformed) {
       throw new IllegalArgumentException(
           "%s in line %d"
@@ -70,17 +70,17 @@ final class YamlText {
     }
   }
 
-  private YamlValue value(Node node) {
+  private YamlValue convertWithinLimits(Node node) {
     chars += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
     requireAtMost(chars, CHARS_MAX, "characters");
     requireAtMost(++values, VALUES_MAX, "values");
     requireAtMost(++depth, DEPTH_MAX, "levels of nesting");
-    YamlValue value = expand(node);
+    YamlValue value = convertNode(node);
     depth--;
     return value;
   }
 
-  private YamlValue expand(Node node) {
+  private YamlValue convertNode(Node node) {
     if (node.isTwoStepsConstruction()) {
       throw new YAMLException("a section contains itself");
     }
@@ -90,21 +90,21 @@ final class YamlText {
               ? new Scalar("", true)
               : new Scalar(scalar.getValue(), scalar.isPlain());
       case SequenceNode sequence ->
-          new Sequence(sequence.getValue().stream().map(this::value).toList());
-      case MappingNode section -> section(section);
+          new Sequence(sequence.getValue().stream().map(this::convertWithinLimits).toList());
+      case MappingNode section -> convertMapping(section);
       default -> throw new YAMLException("a value has an unsupported type");
     };
   }
 
   /// The last occurrence of a key wins, and a section's own keys override merged ones.
-  private Section section(MappingNode node) {
+  private Section convertMapping(MappingNode node) {
     Map<String, YamlValue> merged = new LinkedHashMap<>();
     Map<String, YamlValue> own = new LinkedHashMap<>();
     for (NodeTuple entry : node.getValue()) {
       if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
-        merge(value(entry.getValueNode()), merged);
+        merge(convertWithinLimits(entry.getValueNode()), merged);
       } else {
-        own.put(value(entry.getKeyNode()).text(), value(entry.getValueNode()));
+        own.put(convertWithinLimits(entry.getKeyNode()).text(), convertWithinLimits(entry.getValueNode()));
       }
     }
     merged.putAll(own);

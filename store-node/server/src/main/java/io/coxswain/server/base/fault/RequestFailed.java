@@ -38,7 +38,7 @@ public final class RequestFailed extends RuntimeException {
 
   /// Starts an asynchronous operation. If `start` throws a rejection, returns a failed future, so
   /// that callers handle synchronous and asynchronous rejections alike.
-  public static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> start) {
+  public static <T> CompletableFuture<T> catchRejection(Supplier<CompletableFuture<T>> start) {
     try {
       return start.get();
     } catch (RequestFailed | StatusRuntimeException rejected) {

@@ -25,7 +25,7 @@ public final class GrpcConnection {
   /// Makes credentials that replace gRPC's own protocol negotiation.
   ///
   /// @param firstHandler makes the handler that receives the first bytes of each new connection
-  public static ServerCredentials negotiatedBy(
+  public static ServerCredentials credentialsWithHandler(
       Function<GrpcConnection, ChannelHandler> firstHandler) {
     return InternalNettyServerCredentials.create(new Negotiator(firstHandler));
   }

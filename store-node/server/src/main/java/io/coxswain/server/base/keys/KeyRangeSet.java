@@ -23,7 +23,7 @@ public final class KeyRangeSet {
   /// Adds the keys of a range. A range that ends at or before its first key adds none.
   public void add(KeyRange range) {
     if (!range.isEmpty()) {
-      ranges.add(bounds(range));
+      ranges.add(toGuavaRange(range));
     }
   }
 
@@ -37,17 +37,17 @@ public final class KeyRangeSet {
 
   /// The merged range that holds a key, or empty if the key is not in the set.
   public Optional<KeyRange> rangeContaining(ByteString key) {
-    return Optional.ofNullable(ranges.rangeContaining(new Key(key))).map(KeyRangeSet::keysOf);
+    return Optional.ofNullable(ranges.rangeContaining(new Key(key))).map(KeyRangeSet::toKeyRange);
   }
 
   /// Whether the set holds every key of a range. For an empty range it must hold the first key.
   public boolean covers(KeyRange range) {
-    return range.isEmpty() ? contains(range.from()) : ranges.encloses(bounds(range));
+    return range.isEmpty() ? contains(range.from()) : ranges.encloses(toGuavaRange(range));
   }
 
   /// The parts of this set that lie in a range, which must not be empty. They do not overlap.
-  public List<KeyRange> within(KeyRange range) {
-    return ranges.subRangeSet(bounds(range)).asRanges().stream().map(KeyRangeSet::keysOf).toList();
+  public List<KeyRange> intersection(KeyRange range) {
+    return ranges.subRangeSet(toGuavaRange(range)).asRanges().stream().map(KeyRangeSet::toKeyRange).toList();
   }
 
   /// The number of ranges after merging.
@@ -55,13 +55,13 @@ public final class KeyRangeSet {
     return ranges.asRanges().size();
   }
 
-  private static KeyRange keysOf(Range<Key> range) {
+  private static KeyRange toKeyRange(Range<Key> range) {
     return new KeyRange(
         range.lowerEndpoint().bytes(),
         range.hasUpperBound() ? Optional.of(range.upperEndpoint().bytes()) : Optional.empty());
   }
 
-  private static Range<Key> bounds(KeyRange range) {
+  private static Range<Key> toGuavaRange(KeyRange range) {
     Key from = new Key(range.from());
     return range.to().isPresent()
         ? Range.closedOpen(from, new Key(range.to().get()))

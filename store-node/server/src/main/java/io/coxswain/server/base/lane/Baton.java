@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicReference;
 ///
 /// | From | Call | To |
 /// |---|---|---|
-/// | `THREAD` | [#idle()] | `NOBODY` |
-/// | `NOBODY` | [#wake()], [#reclaim()] | `THREAD` |
-/// | `NOBODY` | [#reserve()] | `PROMISED` |
+/// | `THREAD` | [#releaseBeforeSleep()] | `NOBODY` |
+/// | `NOBODY` | [#tryPassToLaneThread()], [#tryAcquireForLaneThread()] | `THREAD` |
+/// | `NOBODY` | [#tryReserve()] | `PROMISED` |
 /// | `NOBODY` | [#tryAcquire()] | `GUEST` |
 /// | `PROMISED` | [#claimReserved()], [#tryAcquire()] | `GUEST` |
-/// | `PROMISED` | [#reclaim()] | `THREAD` |
+/// | `PROMISED` | [#tryAcquireForLaneThread()] | `THREAD` |
 /// | `GUEST` | [#release()] | `NOBODY` |
-/// | `GUEST` | [#reclaim()] | `GUEST_WITH_THREAD_WAITING` |
+/// | `GUEST` | [#tryAcquireForLaneThread()] | `GUEST_WITH_THREAD_WAITING` |
 /// | `GUEST_WITH_THREAD_WAITING` | [#release()] | `THREAD` |
 ///
 /// A reservation (`PROMISED`) is not exclusive. A thread with an urgent event, or the lane's thread
@@ -32,14 +32,14 @@ final class Baton {
   private final AtomicReference<Holder> holder = new AtomicReference<>(Holder.THREAD);
 
   /// Releases the baton before the lane's thread sleeps.
-  void idle() {
+  void releaseBeforeSleep() {
     holder.set(Holder.NOBODY);
   }
 
   /// Acquires the baton for the lane's thread.
   ///
   /// @return false if a guest is running a turn. The guest wakes the thread when it finishes.
-  boolean reclaim() {
+  boolean tryAcquireForLaneThread() {
     while (true) {
       switch (holder.get()) {
         case THREAD -> {
@@ -57,13 +57,13 @@ final class Baton {
 
   /// Gives a free baton to the sleeping thread. If this returns true, the caller must wake the
   /// thread.
-  boolean wake() {
+  boolean tryPassToLaneThread() {
     return transition(Holder.NOBODY, Holder.THREAD);
   }
 
   /// Reserves a free baton for the caller, which must call [#claimReserved()] soon. Until then, other
   /// producers only need to queue their ordinary events.
-  boolean reserve() {
+  boolean tryReserve() {
     return transition(Holder.NOBODY, Holder.PROMISED);
   }
 

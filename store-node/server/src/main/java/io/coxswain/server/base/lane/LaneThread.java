@@ -64,7 +64,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
     if (!lane.runsOnCallerThread()) {
       wake();
-    } else if (baton.reserve() && !callerScheduler.trySchedule(this::runReservedTurn)) {
+    } else if (baton.tryReserve() && !callerScheduler.trySchedule(this::runReservedTurn)) {
       runReservedTurn();
     }
     return true;
@@ -131,7 +131,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   }
 
   private void wake() {
-    if (baton.wake()) {
+    if (baton.tryPassToLaneThread()) {
       LockSupport.unpark(thread);
     }
   }
@@ -144,7 +144,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
 
   private void runTurnOnCaller() {
     runOrStop(this::runTurn);
-    boolean due = stopped || isSooner(lane.nextDeadlineNanos(), wakeAtNanos);
+    boolean due = stopped || isEarlierDeadline(lane.nextDeadlineNanos(), wakeAtNanos);
     if (baton.release()) {
       LockSupport.unpark(thread);
     } else if (due || hasEvents()) {
@@ -152,7 +152,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
   }
 
-  private static boolean isSooner(long deadline, long than) {
+  private static boolean isEarlierDeadline(long deadline, long than) {
     return deadline != Long.MAX_VALUE && (than == Long.MAX_VALUE || deadline - than < 0);
   }
 
@@ -213,7 +213,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
       return;
     }
     wakeAtNanos = deadline;
-    baton.idle();
+    baton.releaseBeforeSleep();
     // A producer that offers after this check finds the baton free, so no event is missed.
     if (!stopped && !hasEvents()) {
       if (deadline == Long.MAX_VALUE) {
@@ -222,7 +222,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
         LockSupport.parkNanos(this, deadline - clock.nanoTime());
       }
     }
-    while (!baton.reclaim()) {
+    while (!baton.tryAcquireForLaneThread()) {
       LockSupport.park(this);
     }
   }

@@ -8,11 +8,11 @@ public interface Lanes extends AutoCloseable {
   ///
   /// @param name thread name and metric label
   /// @param bounds the limits on queued events and on events per turn
-  <E> Unstarted<E> mailbox(String name, Bounds bounds);
+  <E> Unstarted<E> createMailbox(String name, Bounds bounds);
 
   /// Creates and starts a lane. The factory receives the lane's own mailbox.
   default <E> Mailbox<E> open(String name, Bounds bounds, Factory<E> factory) {
-    Unstarted<E> mailbox = mailbox(name, bounds);
+    Unstarted<E> mailbox = createMailbox(name, bounds);
     mailbox.start(factory.create(mailbox));
     return mailbox;
   }

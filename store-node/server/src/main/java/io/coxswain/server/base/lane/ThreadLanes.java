@@ -41,7 +41,7 @@ public final class ThreadLanes implements Lanes {
   }
 
   @Override
-  public synchronized <E> Unstarted<E> mailbox(String name, Bounds bounds) {
+  public synchronized <E> Unstarted<E> createMailbox(String name, Bounds bounds) {
     if (closed) {
       throw new IllegalStateException("lanes are closed, can't open " + name);
     }

@@ -31,14 +31,14 @@ final class ProcessFigures {
       metrics.registerCallback(FDS_LIMIT, unix::getMaxFileDescriptorCount);
     }
     bindIfAvailable(metrics, PROCESS_VIRTUAL_MAX, ProcessFigures::addressSpaceMax);
-    bindIfAvailable(metrics, PROCESS_RECEIVED, () -> octets("InOctets"));
-    bindIfAvailable(metrics, PROCESS_SENT, () -> octets("OutOctets"));
-    bindKib(metrics, PROCESS_RESIDENT, "VmRSS:");
-    bindKib(metrics, PROCESS_VIRTUAL, "VmSize:");
+    bindIfAvailable(metrics, PROCESS_RECEIVED, () -> readNetworkBytes("InOctets"));
+    bindIfAvailable(metrics, PROCESS_SENT, () -> readNetworkBytes("OutOctets"));
+    bindStatusField(metrics, PROCESS_RESIDENT, "VmRSS:");
+    bindStatusField(metrics, PROCESS_VIRTUAL, "VmSize:");
   }
 
-  private static void bindKib(Metrics metrics, MetricFamily metric, String field) {
-    bindIfAvailable(metrics, metric, () -> bytesOf(field));
+  private static void bindStatusField(Metrics metrics, MetricFamily metric, String field) {
+    bindIfAvailable(metrics, metric, () -> readStatusBytes(field));
   }
 
   private static void bindIfAvailable(
@@ -62,7 +62,7 @@ final class ProcessFigures {
   }
 
   /// Reads a column of the two `IpExt` lines, which hold the column names and the values.
-  private static OptionalDouble octets(String column) {
+  private static OptionalDouble readNetworkBytes(String column) {
     try (var lines = Files.lines(NETWORK)) {
       List<List<String>> table =
           lines
@@ -78,7 +78,7 @@ final class ProcessFigures {
     }
   }
 
-  private static OptionalDouble bytesOf(String field) {
+  private static OptionalDouble readStatusBytes(String field) {
     try (var lines = Files.lines(STATUS)) {
       return lines
           .filter(line -> line.startsWith(field))

@@ -26,11 +26,11 @@ public final class Jvm {
 
   /// The CPU time of all threads, including the compilers.
   public static long cpuNanos() {
-    return system().getProcessCpuTime();
+    return operatingSystemBean().getProcessCpuTime();
   }
 
   public static long freeFileDescriptors() {
-    return system().getMaxFileDescriptorCount() - system().getOpenFileDescriptorCount();
+    return operatingSystemBean().getMaxFileDescriptorCount() - operatingSystemBean().getOpenFileDescriptorCount();
   }
 
   /// Returns unused heap and native memory to the kernel, within seconds. Unlike `System.gc()`, G1's periodic collection is concurrent.
@@ -74,7 +74,7 @@ public final class Jvm {
     return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
   }
 
-  private static UnixOperatingSystemMXBean system() {
+  private static UnixOperatingSystemMXBean operatingSystemBean() {
     return (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record Authorities(List<X509Certificate> valid, List<X509Certificate> invalid) {
 
   /// @param configured the configured CAs, or empty to use the system's
-  static Authorities at(Instant now, List<X509Certificate> configured)
+  static Authorities splitByValidity(Instant now, List<X509Certificate> configured)
       throws GeneralSecurityException {
     List<X509Certificate> all =
         configured.isEmpty() ? List.of(trustManager(null).getAcceptedIssuers()) : configured;

@@ -57,13 +57,13 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
       throws CertificateException {
     // Do not pass the engine: the JDK would then limit the CAs' signature algorithms to those that
     // BoringSSL offers.
-    verify(causes(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(chain, authType));
+    verify(rejectionCausesFor(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(chain, authType));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    RejectionCauses causes = causes(chain, Usage.SERVER);
+    RejectionCauses causes = rejectionCausesFor(chain, Usage.SERVER);
     verify(
         causes,
         jdk -> {
@@ -74,13 +74,13 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
             // to those that BoringSSL offers.
             jdk.checkServerTrusted(chain, authType);
             if (!HostNames.coversHost(chain[0], engine.getPeerHost())) {
-              throw new Rejection(causes.wrongName(engine.getPeerHost()));
+              throw new Rejection(causes.hostNameFailure(engine.getPeerHost()));
             }
           }
         });
   }
 
-  private RejectionCauses causes(X509Certificate[] chain, Usage usage) {
+  private RejectionCauses rejectionCausesFor(X509Certificate[] chain, Usage usage) {
     return new RejectionCauses(
         side, authorities, List.of(chain), usage, Instant.ofEpochMilli(clock.wallMillis()));
   }
@@ -124,12 +124,12 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     List<String> names = settings.allowedNames();
     if (!names.isEmpty()
         && names.stream()
-            .noneMatch(name -> HostNames.covers(leaf, name) || HostNames.coversHost(leaf, name))) {
+            .noneMatch(name -> HostNames.coversDnsName(leaf, name) || HostNames.coversHost(leaf, name))) {
       throw new Rejection(
           causes.failure(
               Kind.NOT_ALLOWED,
               "the certificate has none of the names %s; its SANs are %s"
-                  .formatted(names, HostNames.all(leaf)),
+                  .formatted(names, HostNames.listAll(leaf)),
               "issue it for one of them, or change " + side.allowedNamesFlag()));
     }
     List<String> commonNames = settings.allowedCommonNames();
@@ -152,28 +152,28 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
       throws CertificateException {
-    throw needsEngine();
+    throw engineRequiredError();
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
       throws CertificateException {
-    throw needsEngine();
+    throw engineRequiredError();
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    throw needsEngine();
+    throw engineRequiredError();
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    throw needsEngine();
+    throw engineRequiredError();
   }
 
-  private static CertificateException needsEngine() {
+  private static CertificateException engineRequiredError() {
     return new CertificateException("certificates are verified only for an SSLEngine");
   }
 }

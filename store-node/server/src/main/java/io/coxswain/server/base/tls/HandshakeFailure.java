@@ -76,7 +76,7 @@ record HandshakeFailure(
   }
 
   /// Whether TLS is among the causes, as opposed to the network or a member that stops.
-  static boolean isTls(Throwable failure) {
+  static boolean isCausedByTls(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()
         .anyMatch(
             cause -> cause instanceof SSLException && !(cause instanceof SslClosedEngineException));
@@ -101,11 +101,11 @@ record HandshakeFailure(
           withoutCertificate(
               Kind.ABORTED, "the TLS handshake timed out", "check the network and the CPU");
       case ClosedChannelException _ -> closedByPeer(own);
-      default -> ofText(Objects.requireNonNullElse(root.getMessage(), ""), own);
+      default -> fromMessage(Objects.requireNonNullElse(root.getMessage(), ""), own);
     };
   }
 
-  private static HandshakeFailure ofText(String message, X509Certificate own) {
+  private static HandshakeFailure fromMessage(String message, X509Certificate own) {
     String text = message.toLowerCase(Locale.ROOT);
     Matcher alert = ALERT.matcher(text);
     if (NO_CERTIFICATE.matcher(text).find()) {
@@ -118,7 +118,7 @@ record HandshakeFailure(
       return withoutCertificate(
           Kind.NO_AGREEMENT,
           "the two sides share no TLS version, cipher suite or key type (%s)"
-              .formatted(alert.find() ? "alert " + alert.group(1) : lastField(message)),
+              .formatted(alert.find() ? "alert " + alert.group(1) : stripBoringSslPrefix(message)),
           "check --tls-min-version, --tls-max-version and --cipher-suites; a client with a P-521 or"
               + " Ed25519 key succeeds when it connects again");
     }
@@ -134,7 +134,7 @@ record HandshakeFailure(
         ? closedByPeer(own)
         : withoutCertificate(
             Kind.PROTOCOL,
-            "the TLS handshake failed: " + lastField(message),
+            "the TLS handshake failed: " + stripBoringSslPrefix(message),
             "see the other side's log");
   }
 
@@ -151,13 +151,13 @@ record HandshakeFailure(
     return "see the other side's log; this member's certificate is issued by %s for the names %s, and valid until %s"
         .formatted(
             own.getIssuerX500Principal().getName(),
-            HostNames.all(own),
+            HostNames.listAll(own),
             own.getNotAfter().toInstant());
   }
 
   /// Removes the codes that precede a BoringSSL message, as in `error:100000b8:SSL
   /// routines:OPENSSL_internal:NO_SHARED_CIPHER`.
-  private static String lastField(String message) {
+  private static String stripBoringSslPrefix(String message) {
     return message.replaceFirst(".*OPENSSL_internal:", "");
   }
 

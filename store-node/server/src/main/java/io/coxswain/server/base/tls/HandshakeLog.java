@@ -43,7 +43,7 @@ final class HandshakeLog {
   }
 
   private void log(String message, String peer, String address, HandshakeFailure failure) {
-    if (!isDue(new Cause(message, failure.kind()), peer)) {
+    if (!tryAcquireLogPermit(new Cause(message, failure.kind()), peer)) {
       return;
     }
     // Clients that exit and port scanners are no reason for a warning.
@@ -54,18 +54,18 @@ final class HandshakeLog {
             .addKeyValue("address", address);
     if (failure.certificate().isPresent()) {
       String subject = failure.certificate().get().getSubjectX500Principal().getName();
-      line = line.addKeyValue("subject", shortened(subject));
+      line = line.addKeyValue("subject", truncate(subject));
     }
-    line.addKeyValue("reason", shortened(failure.reason()))
-        .addKeyValue("remedy", shortened(failure.remedy()))
+    line.addKeyValue("reason", truncate(failure.reason()))
+        .addKeyValue("remedy", truncate(failure.remedy()))
         .log(message);
   }
 
-  private static String shortened(String text) {
+  private static String truncate(String text) {
     return Ascii.truncate(text, TEXT_MAX, "...");
   }
 
-  private synchronized boolean isDue(Cause cause, String peer) {
+  private synchronized boolean tryAcquireLogPermit(Cause cause, String peer) {
     return logged
         .computeIfAbsent(cause, _ -> new RecentKeys(clock, REPEAT_INTERVAL, HOSTS_MAX))
         .add(peer);

@@ -36,7 +36,7 @@ public record HandshakeReporter(TlsContexts contexts, String address) implements
 
   private Status reportTlsFailure(Status status) {
     Throwable cause = status.getCause();
-    return cause == null || !HandshakeFailure.isTls(cause)
+    return cause == null || !HandshakeFailure.isCausedByTls(cause)
         ? status
         : status.withDescription(
             "TLS failed: " + contexts.reportOutgoingFailure(address, cause).reason());

@@ -46,7 +46,7 @@ record Material(
             : read(side.caFlag(), settings.trustedCaFile(), files::certificates),
         settings.crlFile().isEmpty()
             ? Optional.empty()
-            : Optional.of(read(side.crlFlag(), settings.crlFile(), files::revocations)));
+            : Optional.of(read(side.crlFlag(), settings.crlFile(), files::readCrl)));
   }
 
   private static <T> T read(String flag, String path, Reader<T> reader) throws IOException {

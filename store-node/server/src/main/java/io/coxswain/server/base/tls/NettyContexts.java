@@ -28,13 +28,13 @@ record NettyContexts(
       SslProvider provider, TlsSettings settings, Material material, CertificateVerifier trust)
       throws SSLException {
     SslContextBuilder accepting =
-        server(
+        serverBuilder(
             settings,
             material,
             trust,
             ApplicationProtocolNames.HTTP_2,
             ApplicationProtocolNames.HTTP_1_1);
-    SslContextBuilder http1 = server(settings, material, trust, ApplicationProtocolNames.HTTP_1_1);
+    SslContextBuilder http1 = serverBuilder(settings, material, trust, ApplicationProtocolNames.HTTP_1_1);
     SslContextBuilder calling =
         GrpcSslContexts.configure(
             SslContextBuilder.forClient()
@@ -47,7 +47,7 @@ record NettyContexts(
         build(calling, provider, settings.protocols()));
   }
 
-  private static SslContextBuilder server(
+  private static SslContextBuilder serverBuilder(
       TlsSettings settings, Material material, CertificateVerifier trust, String... protocols) {
     return SslContextBuilder.forServer(material.own().key(), material.own().chain())
         .trustManager(trust)

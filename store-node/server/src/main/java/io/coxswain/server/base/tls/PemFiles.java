@@ -31,7 +31,7 @@ public record PemFiles(HostFiles files) {
   }
 
   /// Derives the public key from the private key in a file.
-  public PublicKey publicKeyOf(String path) throws IOException {
+  public PublicKey derivePublicKey(String path) throws IOException {
     return read(path).derivePublicKey();
   }
 
@@ -40,7 +40,7 @@ public record PemFiles(HostFiles files) {
   }
 
   /// A revocation list, DER or PEM.
-  X509CRL revocations(String path) throws IOException {
+  X509CRL readCrl(String path) throws IOException {
     try {
       return (X509CRL)
           CertificateFactory.getInstance("X.509")

@@ -54,7 +54,7 @@ public final class PlaintextCallers {
   }
 
   /// Returns up to [#ADDRESSES_MAX] addresses of current and recent plaintext clients.
-  public List<String> recent() {
+  public List<String> recentAddresses() {
     long now = clock.nanoTime();
     return byAddress.entrySet().stream()
         .filter(entry -> !isExpired(entry.getValue(), now))

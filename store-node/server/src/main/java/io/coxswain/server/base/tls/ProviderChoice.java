@@ -18,13 +18,13 @@ final class ProviderChoice {
 
   /// How long a host's connections use the JDK provider after a failed handshake. This exceeds
   /// gRPC's maximum reconnect backoff.
-  private static final Duration REMEMBERED = Duration.ofMinutes(5);
+  private static final Duration JDK_FALLBACK_DURATION = Duration.ofMinutes(5);
 
   private final RecentKeys failedHosts;
   private volatile boolean keySeen;
 
   ProviderChoice(Clock clock) {
-    this.failedHosts = new RecentKeys(clock, REMEMBERED, HOSTS_MAX);
+    this.failedHosts = new RecentKeys(clock, JDK_FALLBACK_DURATION, HOSTS_MAX);
   }
 
   SslProvider forOutgoing(Material material) {

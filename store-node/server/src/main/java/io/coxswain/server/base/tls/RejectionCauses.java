@@ -57,10 +57,10 @@ record RejectionCauses(
   HandshakeFailure explain(CertificateException rejection) {
     Optional<X509Certificate> outdated = findOutsideValidity();
     if (outdated.isPresent()) {
-      return expired(outdated.get());
+      return validityFailure(outdated.get());
     }
     if (authorities.valid().isEmpty()
-        || Throwables.getCausalChain(rejection).stream().anyMatch(RejectionCauses::meansNoPath)) {
+        || Throwables.getCausalChain(rejection).stream().anyMatch(RejectionCauses::isNoTrustPathError)) {
       return failure(
           Kind.UNKNOWN_CA,
           "the certificate is signed by an unknown authority, "
@@ -82,8 +82,8 @@ record RejectionCauses(
         "inspect it with openssl x509 -noout -text, and issue it again");
   }
 
-  HandshakeFailure wrongName(String host) {
-    List<String> names = HostNames.all(chain.getFirst());
+  HandshakeFailure hostNameFailure(String host) {
+    List<String> names = HostNames.listAll(chain.getFirst());
     return failure(
         Kind.WRONG_NAME,
         "the certificate is not valid for %s: %s"
@@ -108,7 +108,7 @@ record RejectionCauses(
         .anyMatch(one -> one.getIssuerX500Principal().equals(authority.getSubjectX500Principal()));
   }
 
-  private HandshakeFailure expired(X509Certificate outdated) {
+  private HandshakeFailure validityFailure(X509Certificate outdated) {
     String which =
         outdated.equals(chain.getFirst())
             ? "the certificate"
@@ -125,7 +125,7 @@ record RejectionCauses(
             "renew it");
   }
 
-  private static boolean meansNoPath(Throwable cause) {
+  private static boolean isNoTrustPathError(Throwable cause) {
     return cause instanceof CertPathBuilderException
         || cause instanceof SignatureException
         || (cause instanceof CertPathValidatorException invalid

@@ -30,7 +30,7 @@ public final class SelfSignedFiles {
   }
 
   /// Creates the certificate and key files unless both exist.
-  public void ensure(KeyPair wanted, SelfSigned settings) throws IOException {
+  public void createIfMissing(KeyPair wanted, SelfSigned settings) throws IOException {
     String cert = relativeToDataDir(wanted.certFile());
     String key = relativeToDataDir(wanted.keyFile());
     if (disk.exists(cert) && disk.exists(key)) {

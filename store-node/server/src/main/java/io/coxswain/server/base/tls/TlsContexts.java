@@ -83,17 +83,17 @@ public final class TlsContexts {
 
   /// Returns the context for an incoming connection from `host`.
   public SslContext serverContext(String host) {
-    return incoming(host).serverContext();
+    return contextsForIncoming(host).serverContext();
   }
 
-  synchronized NettyContexts incoming(String host) {
-    Made now = current();
+  synchronized NettyContexts contextsForIncoming(String host) {
+    Made now = reloadIfDue();
     return contexts(now, providers.forIncoming(now.material, host));
   }
 
   /// Returns the context for outgoing connections.
   public synchronized SslContext clientContext() {
-    Made now = current();
+    Made now = reloadIfDue();
     return contexts(now, providers.forOutgoing(now.material)).clientContext();
   }
 
@@ -110,7 +110,7 @@ public final class TlsContexts {
   }
 
   void reportIncomingFailure(String host, String address, Throwable cause) {
-    HandshakeFailure failure = HandshakeFailure.of(cause, current().material.own().leaf());
+    HandshakeFailure failure = HandshakeFailure.of(cause, reloadIfDue().material.own().leaf());
     if (settings.demandsCertificate()) {
       providers.onHandshakeFailed(host, failure);
     }
@@ -122,7 +122,7 @@ public final class TlsContexts {
   }
 
   HandshakeFailure reportOutgoingFailure(String address, Throwable cause) {
-    HandshakeFailure failure = HandshakeFailure.of(cause, current().material.outgoing().leaf());
+    HandshakeFailure failure = HandshakeFailure.of(cause, reloadIfDue().material.outgoing().leaf());
     log.logOutgoing(address, failure);
     return failure;
   }
@@ -132,11 +132,11 @@ public final class TlsContexts {
   }
 
   /// Returns when this member's certificate expires.
-  public Instant expires() {
-    return current().material.own().leaf().getNotAfter().toInstant();
+  public Instant certificateExpiry() {
+    return reloadIfDue().material.own().leaf().getNotAfter().toInstant();
   }
 
-  private synchronized Made current() {
+  private synchronized Made reloadIfDue() {
     long now = clock.nanoTime();
     if (now - checkedNanos >= RELOAD_INTERVAL_NANOS) {
       checkedNanos = now;
@@ -193,7 +193,7 @@ public final class TlsContexts {
     Authorities authorities =
         settings.selfSigned().isPresent()
             ? new Authorities(List.of(), List.of())
-            : Authorities.at(now(), material.authorities());
+            : Authorities.splitByValidity(now(), material.authorities());
     CertificateVerifier trust =
         new CertificateVerifier(
             side, settings, authorities, material.revoked(), clock, providers::onVerified);

@@ -56,7 +56,7 @@ public enum FeatureLevel {
   public static FeatureLevel require(int field, String source) {
     return find(field)
         .orElseThrow(() ->
-            tooNew(
+            formatTooNewFault(
                 source,
                 "it has feature level %d, and this version supports at most %d"
                     .formatted(numberOf(field), HIGHEST.number)));
@@ -71,13 +71,13 @@ public enum FeatureLevel {
         .filter(level -> level.format >= format)
         .findFirst()
         .orElseThrow(() ->
-            tooNew(
+            formatTooNewFault(
                 source,
                 "it has data format %d, and this version reads at most format %d"
                     .formatted(format, HIGHEST.format)));
   }
 
-  private static StoreFault tooNew(String source, String reason) {
+  private static StoreFault formatTooNewFault(String source, String reason) {
     return new StoreFault(
         FaultCode.FORMAT_TOO_NEW,
         source + " needs a newer version of Coxswain",

@@ -29,8 +29,8 @@ public final class PayloadCodec {
 
   private PayloadCodec() {}
 
-  /// The entry type that goes with [#data(Payload)].
-  public static EntryType type(Payload payload) {
+  /// The entry type that goes with [#encodeData(Payload)].
+  public static EntryType entryType(Payload payload) {
     return switch (payload) {
       case Payload.Empty _, Payload.Command _, Payload.Retiming _ -> EntryType.EntryNormal;
       case Payload.Membership _ -> EntryType.EntryConfChange;
@@ -39,7 +39,7 @@ public final class PayloadCodec {
 
   /// Encodes a payload. A command's bytes are shared, not copied, and an empty payload has no
   /// bytes.
-  public static byte[] data(Payload payload) {
+  public static byte[] encodeData(Payload payload) {
     return switch (payload) {
       case Payload.Empty _ -> Bytes.EMPTY.unwrap();
       case Payload.Command(Bytes bytes) -> bytes.unwrap();

@@ -19,16 +19,16 @@ final class TopLevelFields {
     if (start >= data.length) {
       return false;
     }
-    long tag = varint();
+    long tag = readVarint();
     number = (int) (tag >>> 3);
     long length =
         switch ((int) tag & 7) {
           case 0 -> {
-            varint();
+            readVarint();
             yield 0;
           }
           case 1 -> Long.BYTES;
-          case 2 -> varint();
+          case 2 -> readVarint();
           case 5 -> Integer.BYTES;
           default -> -1;
         };
@@ -53,7 +53,7 @@ final class TopLevelFields {
     return end;
   }
 
-  private long varint() {
+  private long readVarint() {
     long value = 0;
     for (int shift = 0; shift < Long.SIZE; shift += 7) {
       if (end >= data.length) {

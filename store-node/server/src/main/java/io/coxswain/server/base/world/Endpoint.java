@@ -46,7 +46,7 @@ public record Endpoint(String host, int port) {
     int colon = address.lastIndexOf(':');
     boolean hasPort = colon > address.lastIndexOf(']');
     String host = hasPort ? address.substring(0, colon) : address;
-    int port = hasPort ? portOf(address.substring(colon + 1)) : -1;
+    int port = hasPort ? parsePort(address.substring(colon + 1)) : -1;
     if (host.startsWith("[") && host.endsWith("]")) {
       host = host.substring(1, host.length() - 1);
     } else if (host.contains(":")) {
@@ -62,7 +62,7 @@ public record Endpoint(String host, int port) {
         "http://%s:%d".formatted(host.contains(":") ? "[%s]".formatted(host) : host, port));
   }
 
-  private static int portOf(String digits) {
+  private static int parsePort(String digits) {
     boolean number =
         !digits.isEmpty()
             && digits.length() <= PORT_DIGITS_MAX

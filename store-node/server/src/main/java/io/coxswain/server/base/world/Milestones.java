@@ -23,7 +23,7 @@ public final class Milestones {
     return done / step > (done - amount) / step;
   }
 
-  public long done() {
+  public long workDone() {
     return done;
   }
 }

@@ -19,16 +19,16 @@ public final class RecentKeys {
 
   /// Returns false, and changes nothing, if the key is present or the set is full.
   public synchronized boolean add(String key) {
-    long now = expire();
+    long now = removeExpired();
     return addedAtNanos.size() < capacity && addedAtNanos.putIfAbsent(key, now) == null;
   }
 
   public synchronized boolean contains(String key) {
-    var _ = expire();
+    var _ = removeExpired();
     return addedAtNanos.containsKey(key);
   }
 
-  private long expire() {
+  private long removeExpired() {
     long now = clock.nanoTime();
     addedAtNanos.values().removeIf(added -> now - added >= lifetimeNanos);
     return now;

@@ -154,7 +154,7 @@ public interface StateStore extends AutoCloseable {
     byte[] value();
 
     /// Copies as much of the value as fits into `head`, and returns the value's full length.
-    default int valueInto(byte[] head) {
+    default int copyValueInto(byte[] head) {
       byte[] whole = value();
       System.arraycopy(whole, 0, head, 0, Math.min(head.length, whole.length));
       return whole.length;

@@ -40,12 +40,12 @@ public final class EtcdDatabase {
 
   /// The last Raft log entry that the database holds, or 0.
   public long appliedIndex() throws MalformedFile {
-    return number(EtcdSchema.APPLIED_INDEX);
+    return readMetaNumber(EtcdSchema.APPLIED_INDEX);
   }
 
   /// The term of the last applied entry, or 0 for etcd 3.4, which does not record it.
   public long appliedTerm() throws MalformedFile {
-    return number(EtcdSchema.TERM);
+    return readMetaNumber(EtcdSchema.TERM);
   }
 
   /// Whether etcd 3.6 or later wrote the database. Those releases record a storage version, and
@@ -70,14 +70,14 @@ public final class EtcdDatabase {
   }
 
   /// A new reader of the keys, leases and users.
-  public BoltReader data() throws IOException {
+  public BoltReader newDataReader() throws IOException {
     return SnapshotFile.bucketsOf(file);
   }
 
   /// Returns the database as a snapshot. It reads all data to compute a checksum that excludes
   /// member-specific fields, so members with the same data get the same checksum.
   public SnapshotFile asSnapshot() throws IOException {
-    BoltReader data = data();
+    BoltReader data = newDataReader();
     MessageDigest digest = EtcdSchema.sha256();
     for (String bucket : EtcdSchema.DATA_BUCKETS) {
       data.visit(
@@ -89,11 +89,11 @@ public final class EtcdDatabase {
     }
     digest.update(
         meta.getOrDefault(EtcdSchema.SCHEDULED_COMPACTION, ByteString.EMPTY).toByteArray());
-    return new SnapshotFile(data(), HexFormat.of().formatHex(digest.digest()));
+    return new SnapshotFile(newDataReader(), HexFormat.of().formatHex(digest.digest()));
   }
 
-  private long number(String key) throws MalformedFile {
-    ByteString value = meta.getOrDefault(key, EtcdSchema.number(0));
+  private long readMetaNumber(String key) throws MalformedFile {
+    ByteString value = meta.getOrDefault(key, EtcdSchema.encodeNumber(0));
     if (value.size() != Long.BYTES) {
       throw new MalformedFile(0, key + " in its bucket meta is not a number");
     }

@@ -50,11 +50,11 @@ final class EtcdSchema {
 
   private EtcdSchema() {}
 
-  static ByteString number(long value) {
+  static ByteString encodeNumber(long value) {
     return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, value));
   }
 
-  static ByteString flag(boolean value) {
+  static ByteString encodeBoolean(boolean value) {
     return ByteString.copyFrom(new byte[] {(byte) (value ? 1 : 0)});
   }
 

@@ -101,12 +101,12 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   }
 
   private void submit(Receiver<?> receiver, Work work) {
-    if (!mailbox.offer(() -> begin(receiver, work))) {
+    if (!mailbox.offer(() -> startExport(receiver, work))) {
       receiver.end(WireError.TOO_MANY_REQUESTS.status());
     }
   }
 
-  private void begin(Receiver<?> receiver, Work work) {
+  private void startExport(Receiver<?> receiver, Work work) {
     running.removeIf(this::closeIfGoneOrStalled);
     if (running.size() < RUNNING_MAX) {
       running.add(
@@ -134,7 +134,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     for (Job job : running) {
       if (!job.ended && job.receiver.isReady()) {
         long began = clock.nanoTime();
-        advance(job)
+        runStep(job)
             .ifPresent(status -> {
               job.ended = true;
               job.scan.close();
@@ -162,7 +162,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   }
 
   /// Runs one step. Returns the final status, or empty if the export continues.
-  private static Optional<Status> advance(Job job) {
+  private static Optional<Status> runStep(Job job) {
     try {
       return job.work.step(job.scan) ? Optional.of(Status.OK) : Optional.empty();
     } catch (IOException unreadable) {

@@ -113,13 +113,13 @@ public final class LoadedSnapshot implements Replica {
   }
 
   @Override
-  public void applyObserved(List<ByteString> entries, Consumer<Change> observer)
+  public void applyWithObserver(List<ByteString> entries, Consumer<Change> observer)
       throws IOException {
-    state.applyObserved(decode(entries), change -> observer.accept(describe(change)));
+    state.applyWithObserver(decode(entries), change -> observer.accept(toReplicaChange(change)));
     finishCompaction();
   }
 
-  private static Change describe(KeyChange change) {
+  private static Change toReplicaChange(KeyChange change) {
     String request = change.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
     return new Change(change.event(), change.user(), request);
   }

@@ -47,7 +47,7 @@ public interface Replica extends Closeable {
   /// Like [#apply(List)], and reports each change of a key in order.
   ///
   /// @param observer must not throw
-  void applyObserved(List<ByteString> entries, Consumer<Change> observer) throws IOException;
+  void applyWithObserver(List<ByteString> entries, Consumer<Change> observer) throws IOException;
 
   /// Writes the state as etcd's snapshot file.
   void save(OutputStream file) throws IOException;

@@ -42,17 +42,17 @@ final class SnapshotExport implements ExportLane.Work {
   public boolean step(StateScan scan) throws IOException {
     int blobBytes = (int) Math.min(BLOB_BYTES, remainingBytes);
     if (!measured || unsentBytes < blobBytes) {
-      pack(scan);
+      scanNextBatch(scan);
       return false;
     }
     remainingBytes -= blobBytes;
     if (progress.advance(blobBytes)) {
       LOG.atInfo()
-          .addKeyValue("bytes", progress.done())
-          .addKeyValue("total-bytes", progress.done() + remainingBytes)
+          .addKeyValue("bytes", progress.workDone())
+          .addKeyValue("total-bytes", progress.workDone() + remainingBytes)
           .log("still sending a snapshot to a client");
     }
-    ByteString blob = blobBytes == 0 ? ByteString.copyFrom(digest.digest()) : take(blobBytes);
+    ByteString blob = blobBytes == 0 ? ByteString.copyFrom(digest.digest()) : dequeueBlob(blobBytes);
     out.accept(
         SnapshotResponse.newBuilder()
             .setBlob(blob)
@@ -62,7 +62,7 @@ final class SnapshotExport implements ExportLane.Work {
     return blobBytes == 0;
   }
 
-  private void pack(StateScan scan) throws IOException {
+  private void scanNextBatch(StateScan scan) throws IOException {
     if (!scan.step(new StateScan.Sink(writer::add, writer::endBucket, !measured))) {
       return;
     }
@@ -70,19 +70,19 @@ final class SnapshotExport implements ExportLane.Work {
     if (!measured) {
       measured = true;
       remainingBytes = head.fileBytes();
-      queue(head.encode());
-      writer = new BoltWriter(page -> queue(page.encode()));
+      enqueue(head.encode());
+      writer = new BoltWriter(page -> enqueue(page.encode()));
     } else if (unsentBytes != remainingBytes) {
       throw new IllegalStateException("one view of the state was read in two ways");
     }
   }
 
-  private void queue(ByteString bytes) {
+  private void enqueue(ByteString bytes) {
     unsent.addLast(bytes);
     unsentBytes += bytes.size();
   }
 
-  private ByteString take(int bytes) {
+  private ByteString dequeueBlob(int bytes) {
     List<ByteString> chunks = new ArrayList<>();
     for (int filled = 0; filled < bytes; ) {
       ByteString next = unsent.removeFirst();

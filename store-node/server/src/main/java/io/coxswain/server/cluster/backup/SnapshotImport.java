@@ -108,17 +108,17 @@ public final class SnapshotImport {
   }
 
   private Summary readAll(long bump) throws IOException {
-    read(EtcdSchema.META, this::importMeta);
+    readBucket(EtcdSchema.META, this::importMeta);
     List<StoredTenant> tenants = hasCurrentReplayStart() ? start.getTenantsList() : List.of();
     if (tenants.size() < start.getTenantsCount()) {
       warnOfDroppedTenants();
     }
-    read(EtcdSchema.AUTH, this::importAuth);
-    read(EtcdSchema.ROLES, this::importRole);
-    read(EtcdSchema.USERS, this::importUser);
-    read(EtcdSchema.LEASE, this::importLease);
+    readBucket(EtcdSchema.AUTH, this::importAuth);
+    readBucket(EtcdSchema.ROLES, this::importRole);
+    readBucket(EtcdSchema.USERS, this::importUser);
+    readBucket(EtcdSchema.LEASE, this::importLease);
     HistoryImport history = new HistoryImport(memory, compacted, bump);
-    read(
+    readBucket(
         EtcdSchema.KEY,
         entry -> {
           history.add(batch, entry.key(), KeyValue.parseFrom(entry.value()));
@@ -176,7 +176,7 @@ public final class SnapshotImport {
       if (!TenantRules.validate(tenant).equals(tenant)
           || !inOrder
           || stored.getCountedTo() < 0
-          || TenantRules.conflict(valid, tenant).isPresent()) {
+          || TenantRules.findConflict(valid, tenant).isPresent()) {
         throw new IllegalArgumentException(
             "tenant %s is malformed or conflicts with another".formatted(tenant.getName()));
       }
@@ -189,7 +189,7 @@ public final class SnapshotImport {
     void accept(BucketEntry entry) throws InvalidProtocolBufferException;
   }
 
-  private void read(String bucket, EntryReader reader) throws IOException {
+  private void readBucket(String bucket, EntryReader reader) throws IOException {
     buckets.visit(
         bucket,
         (entry, offset) -> {
@@ -200,7 +200,7 @@ public final class SnapshotImport {
                 offset,
                 "an entry in its bucket %s is invalid: %s".formatted(bucket, wrong.getMessage()));
           } catch (RequestFailed full) {
-            throw refused(
+            throw restoreRefusedFault(
                 "its users or its roles exceed the limit of 4 MiB each",
                 "Delete some users or roles in etcd and save a new snapshot.");
           }
@@ -219,7 +219,7 @@ public final class SnapshotImport {
               "it is from etcd %.20s, and only 3.4 to 3.7 are supported".formatted(version));
         }
       }
-      case EtcdSchema.APPLIED_INDEX -> appliedIndex = number(entry);
+      case EtcdSchema.APPLIED_INDEX -> appliedIndex = decodeNumber(entry);
       case EtcdSchema.REPLAY_START -> {
         start = ReplayStart.parseFrom(entry.value());
         var _ = ReplayStarts.levelOf(start);
@@ -232,15 +232,15 @@ public final class SnapshotImport {
   private void importAuth(BucketEntry entry) {
     String key = entry.key().toStringUtf8();
     // Fail closed: any value other than false enables authentication.
-    if (key.equals(EtcdSchema.AUTH_ENABLED) && !entry.value().equals(EtcdSchema.flag(false))) {
+    if (key.equals(EtcdSchema.AUTH_ENABLED) && !entry.value().equals(EtcdSchema.encodeBoolean(false))) {
       authEnabled = true;
       StoredAuth.restoreEnabled(batch);
     } else if (key.equals(EtcdSchema.AUTH_REVISION)) {
-      StoredAuth.restoreRevision(batch, number(entry));
+      StoredAuth.restoreRevision(batch, decodeNumber(entry));
     }
   }
 
-  private static long number(BucketEntry entry) {
+  private static long decodeNumber(BucketEntry entry) {
     if (entry.value().size() != Long.BYTES) {
       throw new IllegalArgumentException(entry.key().toStringUtf8() + " is not a number");
     }
@@ -275,7 +275,7 @@ public final class SnapshotImport {
         batch,
         lease.getID(),
         seconds,
-        hasCurrentReplayStart() && TenantRules.isUserName(owner) ? owner : "");
+        hasCurrentReplayStart() && TenantRules.isValidUserName(owner) ? owner : "");
     leases.checkpoint(batch, lease.getID(), Math.clamp(lease.getRemainingTTL(), 0, seconds));
     requireMemory(0);
   }
@@ -298,14 +298,14 @@ public final class SnapshotImport {
   /// snapshot must fit a member of the same size.
   private void requireMemory(long keyBytes) {
     if (keyBytes + leases.memoryBytes() > memory.keyIndexBytes() / 4 * 5) {
-      throw refused(
+      throw restoreRefusedFault(
           "its keys and leases need more than the %d MiB of memory available for them"
               .formatted(memory.keyIndexBytes() >> 20),
           "Raise the memory limit of this command and of the member.");
     }
   }
 
-  private static StoreFault refused(String because, String remedy) {
+  private static StoreFault restoreRefusedFault(String because, String remedy) {
     return new StoreFault(
         FaultCode.RESTORE_REFUSED, "The snapshot cannot be restored", because, remedy);
   }

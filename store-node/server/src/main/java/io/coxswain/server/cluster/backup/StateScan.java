@@ -71,7 +71,7 @@ final class StateScan implements Scan {
       emitAuth(sink);
       HistoryExport history = new HistoryExport(view);
       revision = history.revision();
-      cursor = history.records();
+      cursor = history.scanRecords();
     }
     if (emitRecords(cursor, sink)) {
       return false;
@@ -104,7 +104,7 @@ final class StateScan implements Scan {
       Optional<ByteString> value =
           inLeases
               ? LeaseRecords.export(key, records.value())
-              : Optional.of(message(records, sink));
+              : Optional.of(exportValue(records, sink));
       bytes += key.length + value.orElse(ByteString.EMPTY).size();
       value.ifPresent(found ->
           sink.entries.accept(new BucketEntry(UnsafeByteOperations.unsafeWrap(key), found)));
@@ -113,11 +113,11 @@ final class StateScan implements Scan {
   }
 
   /// Returns the record's value. If the sink needs only lengths, returns zeros to avoid a copy.
-  private ByteString message(StateStore.Cursor record, Sink sink) {
+  private ByteString exportValue(StateStore.Cursor record, Sink sink) {
     if (!sink.lengthsOnly) {
-      return HistoryExport.message(record.value());
+      return HistoryExport.toEtcdValue(record.value());
     }
-    int bytes = HistoryExport.messageBytes(record);
+    int bytes = HistoryExport.etcdValueBytes(record);
     if (zeros.size() < bytes) {
       zeros = UnsafeByteOperations.unsafeWrap(new byte[bytes]);
     }
@@ -130,9 +130,9 @@ final class StateScan implements Scan {
         EtcdSchema.AUTH,
         Map.of(
             EtcdSchema.AUTH_ENABLED,
-            EtcdSchema.flag(auth.status().isEnabled()),
+            EtcdSchema.encodeBoolean(auth.status().isEnabled()),
             EtcdSchema.AUTH_REVISION,
-            EtcdSchema.number(auth.status().revision())),
+            EtcdSchema.encodeNumber(auth.status().revision())),
         sink);
     auth.roles()
         .forEach(role -> sink.entries.accept(new BucketEntry(role.getName(), role.toByteString())));
@@ -158,9 +158,9 @@ final class StateScan implements Scan {
   private void emitMeta(AppliedMetadata applied, Sink sink) throws IOException {
     HistoryExport history = new HistoryExport(view);
     Map<String, ByteString> meta = new HashMap<>();
-    meta.put(EtcdSchema.APPLIED_INDEX, EtcdSchema.number(applied.index()));
+    meta.put(EtcdSchema.APPLIED_INDEX, EtcdSchema.encodeNumber(applied.index()));
     meta.put(EtcdSchema.REPLAY_START, ReplayStarts.of(view, applied).toByteString());
-    meta.put(EtcdSchema.TERM, EtcdSchema.number(applied.term()));
+    meta.put(EtcdSchema.TERM, EtcdSchema.encodeNumber(applied.term()));
     meta.put(EtcdSchema.STORAGE_VERSION, ByteString.copyFromUtf8(ApiVersion.SNAPSHOT));
     history.scheduledCompaction().ifPresent(at -> meta.put(EtcdSchema.SCHEDULED_COMPACTION, at));
     history.finishedCompaction().ifPresent(at -> meta.put(EtcdSchema.FINISHED_COMPACTION, at));

@@ -89,7 +89,7 @@ public final class Bootstrap {
     /// Returns a new plan if the replies show that a member in `others` was removed or changed its
     /// URLs, because too few of them may remain. The new plan asks the voters in the newest member
     /// list, as a joining member would.
-    public Optional<Plan> revisedBy(List<RecallReply> replies) {
+    public Optional<Plan> reviseFromReplies(List<RecallReply> replies) {
       // A peer that has applied only some of the initial entries has an incomplete list.
       long knownIndex = Math.max(known.index(), others.size() + 1);
       return RemotePeers.newestCluster(replies)
@@ -104,7 +104,7 @@ public final class Bootstrap {
 
     private static Predicate<List<URI>> listedIn(MemberList list) {
       return address ->
-          list.members().stream().anyMatch(member -> UrlComparison.sameText(address, urls(member)));
+          list.members().stream().anyMatch(member -> UrlComparison.areLiterallyEqual(address, peerUrlsOf(member)));
     }
 
     private Plan withVoters(CurrentVoters voters, MemberList list) {
@@ -152,10 +152,10 @@ public final class Bootstrap {
       List<List<URI>> others =
           list.members().stream()
               .filter(member -> !member.learner() && member.id() != self.id())
-              .map(Bootstrap::urls)
+              .map(Bootstrap::peerUrlsOf)
               .toList();
       int voting = others.size() + (self.learner() ? 0 : 1);
-      return new CurrentVoters(others, Math.min(Quorum.of(voting), others.size()));
+      return new CurrentVoters(others, Math.min(Quorum.sizeFor(voting), others.size()));
     }
   }
 
@@ -164,15 +164,15 @@ public final class Bootstrap {
     WriteAheadLog.Opened open() throws IOException;
   }
 
-  /// @param census queries the running cluster, if this member is joining one
-  public Plan plan(Census census) throws IOException, InterruptedException {
+  /// @param clusterFinder queries the running cluster, if this member is joining one
+  public Plan plan(Census clusterFinder) throws IOException, InterruptedException {
     if (wal.exists()) {
       reverted.requireAbsent();
       WriteAheadLog.Opened opened = wal.reopen(config);
       MemberList known = MemberList.EMPTY;
       if (opened.recovered().lastIndex() == 0) {
         config.bootstrap().cluster().requireValid();
-        known = census.find(listedOthers()).members();
+        known = clusterFinder.find(otherMembersPeerUrls()).members();
       } else if (!config.bootstrap().cluster().mistake().isEmpty()) {
         LOG.atWarn()
             .addKeyValue("reason", config.bootstrap().cluster().mistake())
@@ -180,7 +180,7 @@ public final class Bootstrap {
       }
       return new Plan(
           opened.recovered().identity(),
-          isNewlyRestored(opened.recovered()) ? listedOthers() : List.of(),
+          isNewlyRestored(opened.recovered()) ? otherMembersPeerUrls() : List.of(),
           0,
           false,
           known,
@@ -192,10 +192,10 @@ public final class Bootstrap {
     List<URI> ownUrls = bootstrap.cluster().requireMember(config.name());
     return switch (bootstrap.state()) {
       case NEW -> {
-        requireAdvertised(ownUrls);
+        requireAdvertisedUrlsMatch(ownUrls);
         yield planNewCluster(NewCluster.of(bootstrap.cluster(), bootstrap.token()));
       }
-      case EXISTING -> planJoin(ownUrls, census);
+      case EXISTING -> planJoin(ownUrls, clusterFinder);
     };
   }
 
@@ -206,9 +206,9 @@ public final class Bootstrap {
   }
 
   /// Rejects a member that was started with another member's name.
-  private void requireAdvertised(List<URI> listed) {
+  private void requireAdvertisedUrlsMatch(List<URI> listed) {
     List<URI> advertised = config.urls().advertisePeer();
-    if (!urls.same(listed, advertised)) {
+    if (!urls.areEquivalent(listed, advertised)) {
       throw new ConfigRefused(
           "--initial-cluster has %s=%s but --initial-advertise-peer-urls=%s; make them the same."
               .formatted(config.name(), listed, advertised));
@@ -225,7 +225,7 @@ public final class Bootstrap {
     return new Plan(
         new LogIdentity(memberId, newCluster.clusterId()),
         others,
-        Math.min(Quorum.of(others.size() + 1), others.size()),
+        Math.min(Quorum.sizeFor(others.size() + 1), others.size()),
         true,
         MemberList.EMPTY,
         others.isEmpty() ? SingleMemberGuard.BOOTSTRAPPING : SingleMemberGuard.NONE,
@@ -235,8 +235,8 @@ public final class Bootstrap {
 
   /// Plans joining an existing cluster. The member is identified by the peer URLs with which it was
   /// added, so its advertised URLs are not checked.
-  private Plan planJoin(List<URI> ownUrls, Census census) throws IOException, InterruptedException {
-    Census.Cluster cluster = census.find(listedOthers());
+  private Plan planJoin(List<URI> ownUrls, Census clusterFinder) throws IOException, InterruptedException {
+    Census.Cluster cluster = clusterFinder.find(otherMembersPeerUrls());
     Member self = findSelf(ownUrls, cluster.members().members());
     CurrentVoters voters = CurrentVoters.of(cluster.members(), self);
     LogIdentity identity = new LogIdentity(self.id(), cluster.id());
@@ -255,9 +255,9 @@ public final class Bootstrap {
   /// literally. Exactly one member must match.
   private Member findSelf(List<URI> ownUrls, List<Member> members) {
     List<Member> found =
-        members.stream().filter(member -> UrlComparison.sameText(ownUrls, urls(member))).toList();
+        members.stream().filter(member -> UrlComparison.areLiterallyEqual(ownUrls, peerUrlsOf(member))).toList();
     if (found.isEmpty()) {
-      found = members.stream().filter(member -> urls.same(ownUrls, urls(member))).toList();
+      found = members.stream().filter(member -> urls.areEquivalent(ownUrls, peerUrlsOf(member))).toList();
     }
     if (found.size() != 1) {
       throw new ConfigRefused(
@@ -268,14 +268,14 @@ public final class Bootstrap {
   }
 
   /// The peer URLs of the other members in `--initial-cluster`.
-  private List<List<URI>> listedOthers() {
+  private List<List<URI>> otherMembersPeerUrls() {
     return config.bootstrap().cluster().peerUrlsByName().entrySet().stream()
         .filter(member -> !member.getKey().equals(config.name()))
         .map(Map.Entry::getValue)
         .toList();
   }
 
-  private static List<URI> urls(Member member) {
+  private static List<URI> peerUrlsOf(Member member) {
     return member.peerUrls().stream().map(URI::create).toList();
   }
 

@@ -24,7 +24,7 @@ public final class BootstrapAnswers {
   private final Origin origin;
   private final DirectoryIds directoryIds;
   private final Consumer<StoreFault> onLost;
-  private volatile @Nullable Present present;
+  private volatile @Nullable Present runningState;
 
   /// How this member was bootstrapped.
   ///
@@ -52,22 +52,22 @@ public final class BootstrapAnswers {
   }
 
   /// Starts responding from the live state, once this member takes part in Raft.
-  public void open(
+  public void attachRaftState(
       LongSupplier term, Supplier<AppliedMetadata> appliedMetadata, IntSupplier dataFormat) {
-    present = new Present(term, appliedMetadata, dataFormat);
+    runningState = new Present(term, appliedMetadata, dataFormat);
   }
 
   /// Returns this member's record of `request.getMemberId()`. If the request registers a data
   /// directory, that is done first.
-  public CompletableFuture<RecallReply> recall(RecallRequest request) {
+  public CompletableFuture<RecallReply> handleRecall(RecallRequest request) {
     return request.getBirth()
         ? directoryIds
             .register(request.getMemberId(), request.getBirthMark())
-            .thenApply(_ -> reply(request))
-        : CompletableFuture.completedFuture(reply(request));
+            .thenApply(_ -> buildReply(request))
+        : CompletableFuture.completedFuture(buildReply(request));
   }
 
-  private RecallReply reply(RecallRequest request) {
+  private RecallReply buildReply(RecallRequest request) {
     MemberList members = members();
     RecallReply.Builder reply =
         RecallReply.newBuilder()
@@ -77,8 +77,8 @@ public final class BootstrapAnswers {
             .setVersion(Version.current())
             .setVoter(origin.initialMember())
             .setMembershipIndex(members.index())
-            .setRecollection(recollection(request, members));
-    Present state = present;
+            .setRecollection(lookUpMemberRecord(request, members));
+    Present state = runningState;
     if (state != null) {
       reply.setTerm(state.term.getAsLong());
       reply.setDataFormat(state.dataFormat.getAsInt());
@@ -88,7 +88,7 @@ public final class BootstrapAnswers {
     return reply.build();
   }
 
-  private Recollection recollection(RecallRequest request, MemberList members) {
+  private Recollection lookUpMemberRecord(RecallRequest request, MemberList members) {
     long id = request.getMemberId();
     boolean published =
         members.members().stream()
@@ -110,16 +110,16 @@ public final class BootstrapAnswers {
     if (!origin.singleMemberGuard().alone() || memberId == self.memberId()) {
       return false;
     }
-    Optional<StoreFault> lost = origin.singleMemberGuard().checkCaller(memberId, applied());
+    Optional<StoreFault> lost = origin.singleMemberGuard().checkCaller(memberId, appliedMembers());
     lost.ifPresent(onLost);
     return lost.isPresent();
   }
 
   private MemberList members() {
-    return applied().orElse(MemberList.EMPTY);
+    return appliedMembers().orElse(MemberList.EMPTY);
   }
 
-  private Optional<MemberList> applied() {
-    return Optional.ofNullable(present).map(state -> state.appliedMetadata.get().members());
+  private Optional<MemberList> appliedMembers() {
+    return Optional.ofNullable(runningState).map(state -> state.appliedMetadata.get().members());
   }
 }

@@ -53,7 +53,7 @@ public final class EtcdConversion {
 
   public EtcdConversion(ReadOnlyLog etcdLog, EtcdDatabase database) {
     this.etcdLog = etcdLog;
-    this.recovered = etcdLog.recovered();
+    this.recovered = etcdLog.recoveredLog();
     this.database = database;
   }
 
@@ -76,7 +76,7 @@ public final class EtcdConversion {
   ///     come from an unsupported release
   public void run(Disk target, StateStore.Opener stores, Settings settings) throws IOException {
     if (isRestored()) {
-      var _ = new Restore(target, stores, settings.memory(), settings.timing()).run(asRestore());
+      var _ = new Restore(target, stores, settings.memory(), settings.timing()).run(toRestoreRequest());
       return;
     }
     long term = appliedTerm();
@@ -107,7 +107,7 @@ public final class EtcdConversion {
   /// Treats the directory as a snapshot to restore, which derives new IDs from the data. The IDs
   /// from `etcdutl` do not depend on the data, so members restored from different snapshots could
   /// form one cluster.
-  private Restore.Request asRestore() throws IOException {
+  private Restore.Request toRestoreRequest() throws IOException {
     Map<String, List<URI>> members = new LinkedHashMap<>();
     for (Member member : database.members().members()) {
       members.put(
@@ -160,14 +160,14 @@ public final class EtcdConversion {
         changes.add(change);
       }
     }
-    return EtcdMembership.correct(
+    return EtcdMembership.correctMemberList(
         stored, new ConfState(0, snapshot.voters(), snapshot.learners()), changes);
   }
 
   private void writeState(StateStore store, MemberList members, long term, Settings settings)
       throws IOException {
     var _ =
-        SnapshotImport.run(database.data(), store, settings.memory(), EtcdLogTranslator::translate);
+        SnapshotImport.run(database.newDataReader(), store, settings.memory(), EtcdLogTranslator::translate);
     AppliedMetadata empty = ReplicatedState.readAppliedMetadata(store, settings.timing());
     try (StateStore.Batch batch = store.newBatch()) {
       MetadataRecords.put(

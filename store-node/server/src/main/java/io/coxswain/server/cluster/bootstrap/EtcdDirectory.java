@@ -68,7 +68,7 @@ public final class EtcdDirectory {
   }
 
   /// Finishes a swap that was interrupted after step 3. Does nothing in any other directory.
-  public void resume() throws IOException {
+  public void resumeSwap() throws IOException {
     if (!data.exists(DataLayout.ETCD_FENCE)) {
       return;
     }
@@ -90,7 +90,7 @@ public final class EtcdDirectory {
     }
     String stage = STAGE_PREFIX + number;
     try {
-      stage(stage, converter);
+      stageConversion(stage, converter);
     } catch (IOException | StoreFault failed) {
       removeFenceAndStaging();
       throw failed;
@@ -106,7 +106,7 @@ public final class EtcdDirectory {
     Layouts.requireSwappable(data, FaultCode.DATA_DIR_FOREIGN, REFUSED);
     if (walDir.isPresent()) {
       for (String name : List.of(WAL_NAME, DataLayout.REPLACED)) {
-        Layouts.refuseAttachment(
+        Layouts.rejectMountOrLink(
             walDir.get().attachmentAt(name), FaultCode.DATA_DIR_FOREIGN, REFUSED);
       }
     }
@@ -118,7 +118,7 @@ public final class EtcdDirectory {
     data.delete(DataLayout.STAGED);
   }
 
-  private void stage(String stage, Converter converter) throws IOException {
+  private void stageConversion(String stage, Converter converter) throws IOException {
     String directory = stagedPath(stage);
     data.delete(DataLayout.STAGED);
     StagedRestore.prepare(data, stage);
@@ -144,7 +144,7 @@ public final class EtcdDirectory {
       StagedRestore.swapIn(data, stage);
     } catch (IOException | StoreFault failed) {
       if (data.exists(DataLayout.ETCD_DATABASE) && data.list(replacedPath(stage)).isEmpty()) {
-        undo(stage);
+        undoSwap(stage);
         if (failed instanceof IOException) {
           throw new StoreFault(
               FaultCode.DATA_DIR_FOREIGN,
@@ -176,7 +176,7 @@ public final class EtcdDirectory {
 
   /// Rolls back to the state before step 2. This is safe because no member has run on the converted
   /// files.
-  private void undo(String stage) throws IOException {
+  private void undoSwap(String stage) throws IOException {
     if (walDir.isPresent()) {
       Disk log = walDir.get();
       for (String segment : ReadOnlyLog.segmentsIn(log, replacedPath(stage))) {

@@ -24,26 +24,26 @@ public final class Layouts {
   /// @param happened the start of the error message, which says what failed
   public static void requireReplaceable(Disk disk, FaultCode code, String happened)
       throws IOException {
-    refuseAttachment(disk.attachments(DataLayout.MEMBER).stream().findFirst(), code, happened);
+    rejectMountOrLink(disk.attachments(DataLayout.MEMBER).stream().findFirst(), code, happened);
   }
 
   /// Checks that the directory `member` can be replaced, and swapped with a staged directory.
   public static void requireSwappable(Disk disk, FaultCode code, String happened)
       throws IOException {
     requireReplaceable(disk, code, happened);
-    refuseAttachment(disk.attachments(DataLayout.STAGED).stream().findFirst(), code, happened);
-    refuseAttachment(disk.attachmentAt(DataLayout.REPLACED), code, happened);
+    rejectMountOrLink(disk.attachments(DataLayout.STAGED).stream().findFirst(), code, happened);
+    rejectMountOrLink(disk.attachmentAt(DataLayout.REPLACED), code, happened);
   }
 
   /// Checks that a quorum recovery can replace the WAL directory.
   static void requireWalReplaceable(Disk disk) throws IOException {
-    refuseAttachment(
+    rejectMountOrLink(
         disk.attachmentAt(DataLayout.WAL),
         FaultCode.RECOVERY_REFUSED,
         "Quorum recovery cannot replace the WAL");
   }
 
-  static void refuseAttachment(Optional<Disk.Attachment> found, FaultCode code, String happened) {
+  static void rejectMountOrLink(Optional<Disk.Attachment> found, FaultCode code, String happened) {
     if (found.isPresent()) {
       throw new StoreFault(
           code,
@@ -78,11 +78,11 @@ public final class Layouts {
       Optional<Disk.Attachment> found = disk.attachmentAt(part);
       if (found.isPresent()) {
         if (!disk.exists(part)) {
-          throw missing(found.get().describe() + " whose target does not exist", part);
+          throw missingDiskFault(found.get().describe() + " whose target does not exist", part);
         }
         attached.add(part);
       } else if (before.contains(part) && disk.exists(part) && disk.list(part).isEmpty()) {
-        throw missing(part + " is an empty directory, and was a mount point or a link", part);
+        throw missingDiskFault(part + " is an empty directory, and was a mount point or a link", part);
       }
     }
     if (attached.isEmpty()) {
@@ -92,7 +92,7 @@ public final class Layouts {
     }
   }
 
-  private static StoreFault missing(String because, String part) {
+  private static StoreFault missingDiskFault(String because, String part) {
     return new StoreFault(
         FaultCode.WAL_DIR_MISMATCH,
         "A disk of the data directory is missing",

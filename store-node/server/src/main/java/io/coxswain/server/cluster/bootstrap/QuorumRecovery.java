@@ -79,7 +79,7 @@ public final class QuorumRecovery {
   /// @param name this member's name
   public void runBeforeStart(Bootstrap bootstrap, String name) throws IOException {
     recover(bootstrap.recovery());
-    applySurvivors(bootstrap.survivors(), name);
+    applyQuorumSurvivorsFlag(bootstrap.survivors(), name);
   }
 
   /// Completes an interrupted recovery, and then runs the requested one.
@@ -91,7 +91,7 @@ public final class QuorumRecovery {
       return;
     }
     if (!hasData()) {
-      throw refused(
+      throw recoveryRefusedFault(
           "the data directory is empty",
           "Set this flag on a member that still has its data. Start this member without"
               + " the flag, after etcdctl member add or, if no member has data, as a new"
@@ -99,16 +99,16 @@ public final class QuorumRecovery {
     }
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, DataLayout.WAL);
     try (WriteAheadLog log = opened.log()) {
-      Survivor survivor = survivor(mode, opened.recovered());
+      Survivor survivor = readSurvivorState(mode, opened.recovered());
       if (survivor.alone()) {
         LOG.atWarn()
-            .addKeyValue("remedy", "remove " + flag(mode))
+            .addKeyValue("remedy", "remove " + flagName(mode))
             .log("skipping quorum recovery: this member is already the only member");
-        writeMarker(flag(mode), survivor, opened.recovered().identity());
+        writeMarker(flagName(mode), survivor, opened.recovered().identity());
         return;
       }
       if (marker.exists()) {
-        throw refused(
+        throw recoveryRefusedFault(
             "a quorum recovery already ran on this member (%s), and the cluster has other members again"
                 .formatted(marker.readText().strip()),
             "Remove the flag. If the quorum was really lost a second time, delete %s and restart the member."
@@ -116,9 +116,9 @@ public final class QuorumRecovery {
       }
       LogIdentity identity = becomeOnlyMember(mode, survivor, log, opened.recovered());
       LOG.atWarn()
-          .addKeyValue("remedy", "remove %s now".formatted(flag(mode)))
+          .addKeyValue("remedy", "remove %s now".formatted(flagName(mode)))
           .log("quorum recovery completed");
-      writeMarker(flag(mode), survivor, identity);
+      writeMarker(flagName(mode), survivor, identity);
     }
   }
 
@@ -128,7 +128,7 @@ public final class QuorumRecovery {
   ///
   /// @param name this member's name
   /// @throws StoreFault `CLUSTER_GIVEN_UP` if another member is the survivor
-  void applySurvivors(QuorumSurvivors survivors, String name) throws IOException {
+  void applyQuorumSurvivorsFlag(QuorumSurvivors survivors, String name) throws IOException {
     if (survivors.nameByCluster().isEmpty() || !hasData()) {
       return;
     }
@@ -149,7 +149,7 @@ public final class QuorumRecovery {
     }
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, DataLayout.WAL);
     try (WriteAheadLog log = opened.log()) {
-      Survivor survivor = survivor(Recovery.RECOVER_QUORUM, opened.recovered());
+      Survivor survivor = readSurvivorState(Recovery.RECOVER_QUORUM, opened.recovered());
       if (!survivor.alone()) {
         writeMarker(
             "--quorum-survivors",
@@ -174,7 +174,7 @@ public final class QuorumRecovery {
     if (survivor.reachesLevel(LevelEntries.RECOVERY_LEVEL, log)) {
       payloads.add(LevelEntries.recoveryPayload(randomId()));
     }
-    payloads.addAll(survivor.removals());
+    payloads.addAll(survivor.removalPayloads());
     List<Entry> entries = survivor.entriesOf(payloads);
     new RevertMarker(disk).clear();
     LogIdentity identity = found.identity();
@@ -190,7 +190,7 @@ public final class QuorumRecovery {
       replacement.replace(log, found, identity, entries, after);
     }
     LOG.atWarn()
-        .addKeyValue("removed", survivor.others().stream().map(Long::toHexString).toList())
+        .addKeyValue("removed", survivor.otherMemberIds().stream().map(Long::toHexString).toList())
         .addKeyValue("kept-index", survivor.lastIndex())
         .addKeyValue("dropped-entries", found.lastIndex() - survivor.lastIndex())
         .addKeyValue("cluster", Long.toHexString(identity.clusterId()))
@@ -219,13 +219,13 @@ public final class QuorumRecovery {
         reached =
             batch.stream()
                 .anyMatch(
-                    entry -> entry.index() <= lastIndex && LevelEntries.raisesTo(level, entry));
+                    entry -> entry.index() <= lastIndex && LevelEntries.raisesLevelTo(level, entry));
         from = batch.getLast().index() + 1;
       }
       return reached;
     }
 
-    List<Long> others() {
+    List<Long> otherMemberIds() {
       return Stream.concat(conf.voters().stream(), conf.learners().stream())
           .filter(member -> member != id)
           .toList();
@@ -234,14 +234,14 @@ public final class QuorumRecovery {
     /// The changes that leave only this member. A learner promotes itself first, because a cluster
     /// always needs a voter. If no change is needed, an empty entry commits the entries that are
     /// kept and overwrites the others.
-    List<Payload> removals() {
+    List<Payload> removalPayloads() {
       List<ConfChange> changes = new ArrayList<>();
       if (conf.isLearner(id)) {
         ConfigChangeContext promotion =
             new ConfigChangeContext(id, List.of(), false, "", true, 0, 0);
         changes.add(new ConfChange(ConfChange.Kind.ADD_VOTER, id, promotion.encode()));
       }
-      others()
+      otherMemberIds()
           .forEach(
               other -> changes.add(new ConfChange(ConfChange.Kind.REMOVE, other, Bytes.EMPTY)));
       return changes.isEmpty()
@@ -258,7 +258,7 @@ public final class QuorumRecovery {
     }
   }
 
-  private Survivor survivor(Recovery mode, RecoveredLog found) throws IOException {
+  private Survivor readSurvivorState(Recovery mode, RecoveredLog found) throws IOException {
     AppliedMetadata applied = readAppliedMetadata(found);
     long committed = Math.max(found.hardState().commit(), applied.index());
     long kept = mode == Recovery.FORCE_NEW_CLUSTER ? committed : found.lastIndex();
@@ -268,12 +268,12 @@ public final class QuorumRecovery {
       if (entry.index() > applied.index()
           && entry.index() <= kept
           && entry.payload() instanceof Payload.Membership(ConfChange change)) {
-        conf = conf.after(change, entry.index());
+        conf = conf.withChange(change, entry.index());
       }
     }
     long self = found.identity().memberId();
     if (!conf.contains(self)) {
-      throw refused(
+      throw recoveryRefusedFault(
           "this member is not in its own member list: it was removed, or it never"
               + " received the entry that added it",
           "Recover from another member. If there is none and the removal was not"
@@ -308,11 +308,11 @@ public final class QuorumRecovery {
     }
   }
 
-  private static String flag(Recovery mode) {
+  private static String flagName(Recovery mode) {
     return mode == Recovery.FORCE_NEW_CLUSTER ? "--force-new-cluster" : "--recover-quorum";
   }
 
-  private static StoreFault refused(String because, String remedy) {
+  private static StoreFault recoveryRefusedFault(String because, String remedy) {
     return new StoreFault(
         FaultCode.RECOVERY_REFUSED,
         "Quorum recovery cannot run on this member",

@@ -50,13 +50,13 @@ public final class RemotePeers implements Bootstrap.Census {
 
   @Override
   public Cluster find(List<List<URI>> addresses) throws InterruptedException {
-    RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
+    RepeatedRecall recall = newRepeatedRecall(addresses, RecallRequest.getDefaultInstance());
     for (int round = 0; ; round++) {
       Optional<Cluster> newest = newestCluster(recall.sendRound());
       if (newest.isPresent()) {
         return newest.get();
       }
-      pause(round, "no cluster member has responded yet; trying " + addresses + recall.failures());
+      sleepBeforeRetry(round, "no cluster member has responded yet; trying " + addresses + recall.describeFailures());
     }
   }
 
@@ -126,7 +126,7 @@ public final class RemotePeers implements Bootstrap.Census {
   /// Returns the responses of the reachable addresses. A host that is down delays the start by a
   /// few rounds at most.
   private List<RecallReply> pollBriefly(List<List<URI>> addresses) throws InterruptedException {
-    RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
+    RepeatedRecall recall = newRepeatedRecall(addresses, RecallRequest.getDefaultInstance());
     List<RecallReply> replies = recall.sendRound();
     for (int round = 1; round < BRIEF_ROUNDS_MAX && recall.isWaiting(); round++) {
       replies = recall.sendRound();
@@ -143,7 +143,7 @@ public final class RemotePeers implements Bootstrap.Census {
             .filter(reply -> reply.getClusterId() != plan.identity().clusterId())
             .toList();
     int members = plan.others().size() + 1;
-    if (members - foreign.size() < Quorum.of(members)) {
+    if (members - foreign.size() < Quorum.sizeFor(members)) {
       throw new StoreFault(
           FaultCode.DATA_REVERTED,
           "This member was restored from a snapshot and cannot join its running cluster",
@@ -158,25 +158,25 @@ public final class RemotePeers implements Bootstrap.Census {
 
   private Bootstrap.Plan awaitConfirmations(Bootstrap.Plan plan, RecallRequest request)
       throws InterruptedException {
-    RepeatedRecall recall = recall(plan.others(), request);
+    RepeatedRecall recall = newRepeatedRecall(plan.others(), request);
     for (int round = 0; ; round++) {
       List<RecallReply> replies = recall.sendRound();
-      int counted = requireUnknown(replies, request.getMemberId());
-      Optional<Bootstrap.Plan> revised = plan.revisedBy(replies);
+      int counted = requireMemberUnknown(replies, request.getMemberId());
+      Optional<Bootstrap.Plan> revised = plan.reviseFromReplies(replies);
       if (revised.isPresent()) {
         return awaitConfirmations(revised.get(), request);
       }
       if (counted >= plan.repliesNeeded()) {
         return plan;
       }
-      pause(
+      sleepBeforeRetry(
           round,
           "the data directory is empty, so %d of %s must confirm that this member has not run before; %d confirmed%s%s"
               .formatted(
                   plan.repliesNeeded(),
                   plan.others(),
                   counted,
-                  recall.failures(),
+                  recall.describeFailures(),
                   plan.initialMember() ? JOIN_INSTEAD : ""));
     }
   }
@@ -185,13 +185,13 @@ public final class RemotePeers implements Bootstrap.Census {
   /// replied. Other replies are ignored.
   ///
   /// @throws StoreFault if a voter reports that the member has run before or was removed
-  public static int requireUnknown(List<RecallReply> replies, long memberId) {
+  public static int requireMemberUnknown(List<RecallReply> replies, long memberId) {
     List<RecallReply> voters = replies.stream().filter(RecallReply::getVoter).toList();
-    voters.forEach(reply -> requireUnknown(reply, memberId));
+    voters.forEach(reply -> requireMemberUnknown(reply, memberId));
     return voters.size();
   }
 
-  private static void requireUnknown(RecallReply reply, long memberId) {
+  private static void requireMemberUnknown(RecallReply reply, long memberId) {
     Recollection known = reply.getRecollection();
     if (known.getRemoved()) {
       throw new StoreFault(
@@ -212,11 +212,11 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  private RepeatedRecall recall(List<List<URI>> addresses, RecallRequest request) {
+  private RepeatedRecall newRepeatedRecall(List<List<URI>> addresses, RecallRequest request) {
     return new RepeatedRecall(transport, addresses, request, Deadlines.BOOTSTRAP_RETRY);
   }
 
-  private static void pause(int round, String waitingFor) throws InterruptedException {
+  private static void sleepBeforeRetry(int round, String waitingFor) throws InterruptedException {
     if (round % ROUNDS_PER_NOTICE == ROUNDS_PER_NOTICE - 1) {
       LOG.atWarn()
           .addKeyValue("reason", waitingFor)

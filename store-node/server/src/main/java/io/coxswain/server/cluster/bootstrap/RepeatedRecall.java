@@ -47,18 +47,18 @@ final class RepeatedRecall {
     CountDownLatch ended = new CountDownLatch(attempts.size());
     attempts.forEach((address, earlier) -> {
       CompletableFuture<RecallReply> attempt =
-          transport.recall(address, request, Deadlines.FIRST_RESPONSE);
+          transport.queryMemberRecord(address, request, Deadlines.FIRST_RESPONSE);
       earlier.add(attempt);
       var _ = attempt.whenComplete((_, _) -> ended.countDown());
     });
     var _ = ended.await(retry.toNanos(), TimeUnit.NANOSECONDS);
     failures.clear();
     List<RecallReply> replies = new ArrayList<>();
-    attempts.forEach((address, calls) -> collect(address, calls, replies));
+    attempts.forEach((address, calls) -> collectNewestResult(address, calls, replies));
     return replies;
   }
 
-  private void collect(
+  private void collectNewestResult(
       URI address, List<CompletableFuture<RecallReply>> calls, List<RecallReply> replies) {
     for (int i = calls.size() - 1; i >= 0; i--) {
       CompletableFuture<RecallReply> attempt = calls.get(i);
@@ -95,7 +95,7 @@ final class RepeatedRecall {
 
   /// Describes why addresses have not responded, as a parenthesized suffix for a log message. Empty
   /// if all have responded.
-  String failures() {
+  String describeFailures() {
     return failures.isEmpty() ? "" : " (%s)".formatted(String.join("; ", failures));
   }
 }

@@ -221,8 +221,8 @@ public final class Restore {
     MemberList members = empty.members();
     for (Entry entry : cluster.entries()) {
       if (entry.payload() instanceof Payload.Membership(ConfChange change)) {
-        members = members.after(conf, change, entry.index());
-        conf = conf.after(change, entry.index());
+        members = members.withChange(conf, change, entry.index());
+        conf = conf.withChange(change, entry.index());
       }
     }
     try (StateStore.Batch batch = store.newBatch()) {

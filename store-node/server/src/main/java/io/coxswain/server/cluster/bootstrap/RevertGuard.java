@@ -24,7 +24,7 @@ public final class RevertGuard {
   private final Consumer<StoreFault> onReverted;
 
   /// Reports of peers that arrived before the WAL was read.
-  private final Map<Long, AppliedProgress> early = new HashMap<>();
+  private final Map<Long, AppliedProgress> earlyReports = new HashMap<>();
 
   private volatile @Nullable Opened opened;
 
@@ -58,9 +58,9 @@ public final class RevertGuard {
 
   /// Starts checking, including the reports received so far. Call it before the member takes part
   /// in Raft.
-  public synchronized void open(Start start, LongSupplier appliedIndex) {
+  public synchronized void startChecking(Start start, LongSupplier appliedIndex) {
     opened = new Opened(start, appliedIndex);
-    early.forEach(this::check);
+    earlyReports.forEach(this::checkPeerReport);
   }
 
   /// The index that this member reports to its peers.
@@ -70,10 +70,10 @@ public final class RevertGuard {
   }
 
   /// Checks that this member still has the entries that a peer has seen it apply.
-  public synchronized void check(long peer, AppliedProgress remembered) {
+  public synchronized void checkPeerReport(long peer, AppliedProgress remembered) {
     Opened state = opened;
     if (state == null) {
-      early.put(peer, remembered);
+      earlyReports.put(peer, remembered);
       return;
     }
     // Even a running process can be behind its own reports, if its VM was restored from a memory

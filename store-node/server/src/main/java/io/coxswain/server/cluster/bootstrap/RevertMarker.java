@@ -22,7 +22,7 @@ public final class RevertMarker {
   /// @param index the index of an entry that this member once had, according to `peer`
   public StoreFault record(long peer, long index) {
     String evidence = "member %x remembers that it had Raft log entry %d".formatted(peer, index);
-    StoreFault fault = fault(evidence);
+    StoreFault fault = dataRevertedFault(evidence);
     try {
       file.replace(evidence);
     } catch (IOException unwritable) {
@@ -34,7 +34,7 @@ public final class RevertMarker {
   /// @throws StoreFault `DATA_REVERTED` if an earlier process wrote the marker
   void requireAbsent() throws IOException {
     if (file.exists()) {
-      throw fault(file.readText());
+      throw dataRevertedFault(file.readText());
     }
   }
 
@@ -44,7 +44,7 @@ public final class RevertMarker {
     file.delete();
   }
 
-  private static StoreFault fault(String evidence) {
+  private static StoreFault dataRevertedFault(String evidence) {
     return new StoreFault(
         FaultCode.DATA_REVERTED,
         "This member's data directory was reverted to an older copy, or its disk lost synced"

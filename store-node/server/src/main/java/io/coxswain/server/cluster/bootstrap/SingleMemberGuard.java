@@ -55,10 +55,10 @@ public record SingleMemberGuard(boolean alone, boolean logIsComplete) {
   public Optional<StoreFault> checkCaller(long caller, Optional<MemberList> applied) {
     boolean neverChanged =
         applied.map(list -> list.index() <= BOOTSTRAP_INDEX).orElse(logIsComplete);
-    return alone && neverChanged ? Optional.of(dataLost(caller)) : Optional.empty();
+    return alone && neverChanged ? Optional.of(dataLostFault(caller)) : Optional.empty();
   }
 
-  private static StoreFault dataLost(long caller) {
+  private static StoreFault dataLostFault(long caller) {
     return new StoreFault(
         FaultCode.DATA_MISSING,
         "This member has lost its data and was about to bootstrap its cluster a second time",

@@ -14,20 +14,20 @@ import java.util.function.Function;
 /// @param addressOf resolves a host name; may block
 public record UrlComparison(Function<String, Optional<String>> addressOf) {
 
-  static boolean sameText(Collection<URI> some, Collection<URI> others) {
+  static boolean areLiterallyEqual(Collection<URI> some, Collection<URI> others) {
     return new HashSet<>(some).equals(new HashSet<>(others));
   }
 
-  boolean same(Collection<URI> some, Collection<URI> others) {
-    if (sameText(some, others)) {
+  boolean areEquivalent(Collection<URI> some, Collection<URI> others) {
+    if (areLiterallyEqual(some, others)) {
       return true;
     }
-    Optional<Set<Endpoint>> found = resolved(some);
-    return found.isPresent() && found.equals(resolved(others));
+    Optional<Set<Endpoint>> found = resolveAll(some);
+    return found.isPresent() && found.equals(resolveAll(others));
   }
 
   /// Returns empty if any host cannot be resolved.
-  private Optional<Set<Endpoint>> resolved(Collection<URI> urls) {
+  private Optional<Set<Endpoint>> resolveAll(Collection<URI> urls) {
     Set<Endpoint> found = new HashSet<>();
     for (URI url : urls) {
       Optional<Endpoint> endpoint =

@@ -17,7 +17,7 @@ import java.util.List;
 /// unmounted, emptied or swapped. The member must then neither start a new WAL for the old state,
 /// nor apply a WAL to another member's state.
 ///
-/// Both directories hold a file `pairing` with the same text: a random ID and the WAL's path. The
+/// Both directories hold a file `readPairing` with the same text: a random ID and the WAL's path. The
 /// data directory's copy is written first.
 public final class WalDirectory {
   private static final String PAIRING = "pairing";
@@ -27,9 +27,9 @@ public final class WalDirectory {
   /// Checks a member that has no `--wal-dir`.
   ///
   /// @throws StoreFault `WAL_DIR_MISMATCH` if its WAL is in a separate directory
-  public static void requireNone(Disk data) throws IOException {
+  public static void requireNoSeparateWal(Disk data) throws IOException {
     if (!data.exists(DataLayout.WAL)) {
-      refuseLogElsewhere(data);
+      failIfWalIsElsewhere(data);
     }
   }
 
@@ -41,13 +41,13 @@ public final class WalDirectory {
   public static Disk pair(Disk data, Disk log, String path, Randomness randomness)
       throws IOException {
     if (data.exists(DataLayout.WAL)) {
-      throw mismatch(
+      throw mismatchFault(
           "the data directory already contains a WAL",
           "To keep the WAL in %s, move %s into that directory. Otherwise, remove --wal-dir."
               .formatted(path, DataLayout.WAL));
     }
     if (log.list("").stream().anyMatch(name -> name.endsWith(".wal"))) {
-      throw mismatch(
+      throw mismatchFault(
           path + " contains WAL segments in etcd's layout",
           "To take over from etcd, set --data-dir to etcd's data directory. Otherwise, set"
               + " --wal-dir to an empty directory.");
@@ -56,13 +56,13 @@ public final class WalDirectory {
     if (both.exists(DataLayout.WAL) || both.exists(DataLayout.WAL_RECOVERED)) {
       refuseForeignLog(data, log, path);
     } else {
-      refuseLogElsewhere(data);
+      failIfWalIsElsewhere(data);
     }
-    if (!pairing(data).endsWith(" " + path) || !pairing(data).equals(pairing(log))) {
+    if (!readPairing(data).endsWith(" " + path) || !readPairing(data).equals(readPairing(log))) {
       byte[] text = "%016x %s".formatted(randomness.nextLong(), path).getBytes(UTF_8);
-      file(log).delete();
+      pairingFile(log).delete();
       for (Disk each : List.of(data, log)) {
-        file(each).replace(text);
+        pairingFile(each).replace(text);
       }
     }
     return both;
@@ -70,26 +70,26 @@ public final class WalDirectory {
 
   /// Deletes the pairing file of a `--wal-dir`.
   static void unpair(Disk log) throws IOException {
-    file(log).delete();
+    pairingFile(log).delete();
   }
 
   private static void refuseForeignLog(Disk data, Disk log, String path) throws IOException {
-    boolean pairedElsewhere = !pairing(log).isEmpty() && !pairing(log).equals(pairing(data));
+    boolean pairedElsewhere = !readPairing(log).isEmpty() && !readPairing(log).equals(readPairing(data));
     if (pairedElsewhere || !data.exists(DataLayout.MEMBER)) {
-      throw mismatch(
+      throw mismatchFault(
           "the WAL in %s belongs to another data directory".formatted(path),
           "Check --data-dir, --wal-dir and their mounts. If that data directory is"
               + " permanently lost, empty --wal-dir too.");
     }
   }
 
-  private static void refuseLogElsewhere(Disk data) throws IOException {
+  private static void failIfWalIsElsewhere(Disk data) throws IOException {
     if (new StateDirectory(data).exists()
         && !data.exists(DataLayout.RESTORING)
         && !data.exists(DataLayout.WAL_RECOVERED)
-        && !pairing(data).isEmpty()) {
-      throw mismatch(
-          "the WAL is missing; its last location was " + pairing(data).replaceFirst("\\S+ ", ""),
+        && !readPairing(data).isEmpty()) {
+      throw mismatchFault(
+          "the WAL is missing; its last location was " + readPairing(data).replaceFirst("\\S+ ", ""),
           "Set --wal-dir to that directory and check that it is mounted. If the WAL is"
               + " lost, remove this member from the cluster and add a new one with empty"
               + " directories.");
@@ -97,15 +97,15 @@ public final class WalDirectory {
   }
 
   /// Returns the text of the pairing file, or an empty string if it does not exist.
-  private static String pairing(Disk disk) throws IOException {
-    return file(disk).exists() ? new String(file(disk).read(), UTF_8) : "";
+  private static String readPairing(Disk disk) throws IOException {
+    return pairingFile(disk).exists() ? new String(pairingFile(disk).read(), UTF_8) : "";
   }
 
-  private static AtomicFile file(Disk disk) {
+  private static AtomicFile pairingFile(Disk disk) {
     return new AtomicFile(disk, "", PAIRING);
   }
 
-  private static StoreFault mismatch(String because, String remedy) {
+  private static StoreFault mismatchFault(String because, String remedy) {
     return new StoreFault(
         FaultCode.WAL_DIR_MISMATCH,
         "The data directory and the WAL directory do not match",

@@ -53,20 +53,20 @@ public final class WalOwner {
     boolean hasState = new StateDirectory(disk).exists();
     if (wal.isPresent()) {
       if (data.map(text -> !text.replace(PENDING, "").equals(wal.get())).orElse(hasState)) {
-        throw foreign("it belongs to another data directory");
+        throw foreignWalFault("it belongs to another data directory");
       }
     } else if (ReadOnlyLog.segmentsIn(disk, DataLayout.WAL).isEmpty()) {
-      throw mismatch(
+      throw mismatchFault(
           "its directory has no segments",
           "If it is a mount point, mount its disk. To give a new member a WAL disk, pass it as"
               + " --wal-dir and remove member/wal. If the WAL is lost, replace the member.");
     } else if (!isUnconverted() && isWrittenByEtcd()) {
-      throw mismatch(
+      throw mismatchFault(
           "etcd wrote it",
           "If it was mounted over this member's own WAL, unmount it. If the directory is not"
               + " converted yet, restore or mount etcd's member/snap.");
     } else if (hasState && data.isPresent() && !allowsMissingOwnerFile(data.get())) {
-      throw foreign("it lacks the file named owner that this member's WAL has");
+      throw foreignWalFault("it lacks the file named owner that this member's WAL has");
     }
   }
 
@@ -95,8 +95,8 @@ public final class WalOwner {
       }
     }
     ReadOnlyLog log = new ReadOnlyLog(disk, DataLayout.WAL);
-    for (long next = log.recovered().snapshot().index() + 1;
-        next <= log.recovered().lastIndex(); ) {
+    for (long next = log.recoveredLog().snapshot().index() + 1;
+        next <= log.recoveredLog().lastIndex(); ) {
       List<Entry> entries = log.read(next, BATCH_BYTES);
       if (entries.stream().anyMatch(EtcdLogTranslator::isProposedByCoxswain)) {
         return false;
@@ -108,7 +108,7 @@ public final class WalOwner {
 
   /// Writes the owner files for a WAL that has passed [#check()] or was just created. A crash at
   /// any point is safe.
-  public void mark(Randomness randomness) throws IOException {
+  public void writeOwnerFiles(Randomness randomness) throws IOException {
     String text = read(walOwnerFile).orElse(null);
     if (text == null) {
       text =
@@ -132,14 +132,14 @@ public final class WalOwner {
     return file.exists() ? Optional.of(file.readText()) : Optional.empty();
   }
 
-  private static StoreFault foreign(String because) {
-    return mismatch(
+  private static StoreFault foreignWalFault(String because) {
+    return mismatchFault(
         because,
         "Check --data-dir, --wal-dir, and their mounts and links. If you moved the WAL, move all"
             + " files of its directory. If this member's own WAL is lost, replace the member.");
   }
 
-  private static StoreFault mismatch(String because, String remedy) {
+  private static StoreFault mismatchFault(String because, String remedy) {
     return new StoreFault(
         FaultCode.WAL_DIR_MISMATCH,
         "This member refuses to start on the WAL that it found",

@@ -72,7 +72,7 @@ final class ClientRequests {
 
   /// Submits all queued writes and reads. Call it only while a leader is known. Otherwise requests
   /// wait for the next leader until they time out, as in etcd.
-  void submit(long nowNanos) {
+  void submitQueued(long nowNanos) {
     proposals.resume();
     for (var batch = proposals.nextBatch(); !batch.isEmpty(); batch = proposals.nextBatch()) {
       List<ConsensusEvent.Propose> submitted = batch;
@@ -118,12 +118,12 @@ final class ClientRequests {
 
   /// Handles the read and proposal results in a Ready.
   void onReady(Ready ready) {
-    ready.readStates().forEach(this::serve);
+    ready.readStates().forEach(this::serveReads);
     ready.droppedReads().forEach(reads::retryRound);
     ready.proposals().forEach(result -> resultHandlers.removeFirst().accept(result));
   }
 
-  private void serve(Ready.ReadState state) {
+  private void serveReads(Ready.ReadState state) {
     List<CompletableFuture<Void>> readers =
         reads.completeRound(state.requestId()).stream().map(ConsensusEvent.Read::reader).toList();
     if (!readers.isEmpty()) {
@@ -136,11 +136,11 @@ final class ClientRequests {
       case ProposalResult.Accepted accepted -> inFlight.add(submitted, accepted.term());
       case ProposalResult.Forwarded forwarded -> inFlight.add(submitted, forwarded.term());
       case ProposalResult.Refused(ProposalResult.Reason reason) ->
-          proposals.onRefused(submitted, reason, this::refuse);
+          proposals.onRefused(submitted, reason, this::failRefusedProposal);
     }
   }
 
-  private void refuse(ConsensusEvent.Propose request, ProposalResult.Reason why) {
+  private void failRefusedProposal(ConsensusEvent.Propose request, ProposalResult.Reason why) {
     pending.requests().fail(request.requestId(), toWireError(why));
   }
 
@@ -158,7 +158,7 @@ final class ClientRequests {
 
   /// Proposes lost requests again once the first entry of `term` is applied. A request from an
   /// earlier term that is not applied by then can never commit.
-  void proposeAgain(long term) {
+  void retryLostProposals(long term) {
     List<ConsensusEvent.Propose> lost = inFlight.removeLostBefore(term);
     if (!lost.isEmpty()) {
       LOG.debug("proposing requests again that were lost in a leader change");
@@ -192,6 +192,6 @@ final class ClientRequests {
   }
 
   void countSlowReads(long nowNanos, long slowNanos) {
-    reads.countSlow(nowNanos, slowNanos);
+    reads.countSlowRounds(nowNanos, slowNanos);
   }
 }

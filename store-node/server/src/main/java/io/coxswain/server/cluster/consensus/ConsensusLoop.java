@@ -81,14 +81,14 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     void onInput(Input input, long nowNanos);
 
     /// Called when the role, the term or the leader changes.
-    void onRole(Ready.RoleChange change, long nowNanos);
+    void onRoleChange(Ready.RoleChange change, long nowNanos);
 
     /// Called when this member has applied the first entry of `term`.
     void onTermApplied(long term, long nowNanos);
 
     /// Reports the time since the leader last had contact with a quorum. Called only on the leader,
     /// with the values before and after each heartbeat response.
-    void onContactGap(long nanos);
+    void onQuorumContactGap(long nanos);
   }
 
   /// @param views publishes the Raft state; must be created from the current status of `raft`
@@ -148,7 +148,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   @Override
   public void on(ConsensusEvent event) {
     switch (event) {
-      case ConsensusEvent.Feed(Input input) -> feed(input);
+      case ConsensusEvent.Feed(Input input) -> handleInput(input);
       case ConsensusEvent.OfferSnapshot offer -> offerSnapshot(offer);
       case ConsensusEvent.Persisted(long sequence) -> {
         step(new Input.Persisted(sequence));
@@ -164,7 +164,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
       }
       case ConsensusEvent.TermApplied(long term) -> {
         outlets.onTermApplied(term, clock.nanoTime());
-        calls.proposeAgain(term);
+        calls.retryLostProposals(term);
       }
       case ConsensusEvent.Propose request -> calls.add(request);
       case ConsensusEvent.ProposeAsLeader(long term, var payloads) ->
@@ -187,7 +187,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     do {
       leaderChanged = false;
       if (view().leader() != 0) {
-        calls.submit(clock.nanoTime());
+        calls.submitQueued(clock.nanoTime());
       }
       while (raft.hasReady()) {
         processReady(raft.takeReady());
@@ -222,22 +222,22 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     }
     if (now - sweepAtNanos >= 0) {
       sweepAtNanos = now + SWEEP_NANOS;
-      long oldest = now - deadlines.request().toNanos();
+      long oldest = now - deadlines.requestTimeout().toNanos();
       calls.expire(view(), oldest);
-      calls.countSlowReads(now, deadlines.slowRead().toNanos());
+      calls.countSlowReads(now, deadlines.slowReadThreshold().toNanos());
       transfers.expire(oldest);
     }
   }
 
   private void offerSnapshot(ConsensusEvent.OfferSnapshot offer) {
     boolean busy = raft.status().installingSnapshot();
-    feed(new Input.Receive(offer.message()));
+    handleInput(new Input.Receive(offer.message()));
     if (busy || !raft.status().installingSnapshot()) {
       outlets.apply(new ApplierEvent.Declined(offer.discard()));
     }
   }
 
-  private void feed(Input input) {
+  private void handleInput(Input input) {
     boolean isHeartbeatReply =
         isLeader() && input instanceof Input.Receive(Message.HeartbeatReply _);
     long gapBefore = isHeartbeatReply ? raft.quorumContactGapNanos() : 0;
@@ -249,8 +249,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     outlets.onInput(input, steppedAtNanos);
     if (isHeartbeatReply && !raft.isOnlyVoter()) {
       // The core's clock advances only in steps, so add the time since the previous step.
-      outlets.onContactGap(gapBefore + steppedAtNanos - stepBefore);
-      outlets.onContactGap(raft.quorumContactGapNanos());
+      outlets.onQuorumContactGap(gapBefore + steppedAtNanos - stepBefore);
+      outlets.onQuorumContactGap(raft.quorumContactGapNanos());
     }
     if (input instanceof Input.SnapshotInstalled) {
       calls.failInFlightAfterSnapshot();
@@ -285,7 +285,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     ready
         .timing()
         .ifPresent(timing -> deadlines.setElectionTimeout(timing.current().electionNanos()));
-    ready.roleChange().ifPresent(change -> outlets.onRole(change, steppedAtNanos));
+    ready.roleChange().ifPresent(change -> outlets.onRoleChange(change, steppedAtNanos));
     if (leaderOrTermChanged) {
       leaderChanged = true;
       onLeaderChange(view());
@@ -306,6 +306,6 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         .addKeyValue("leader", Long.toHexString(view.leader()))
         .log("Raft role or leader changed");
     outlets.onLeaderOrTermChange(view);
-    transfers.onLeader(view.leader());
+    transfers.onLeaderChange(view.leader());
   }
 }

@@ -32,7 +32,7 @@ final class LeaderTransfers {
   }
 
   /// Completes the transfers whose target is the new leader.
-  void onLeader(long leader) {
+  void onLeaderChange(long leader) {
     waiting.removeIf(transfer -> {
       boolean reached = transfer.target == leader;
       if (reached) {

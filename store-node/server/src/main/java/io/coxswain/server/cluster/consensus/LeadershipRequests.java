@@ -11,15 +11,15 @@ import java.util.concurrent.CompletableFuture;
 /// blocks.
 public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements Leadership {
   /// Returns the Raft status. The future completes on the consensus lane.
-  public CompletableFuture<RaftStatus> describe() {
+  public CompletableFuture<RaftStatus> raftStatus() {
     CompletableFuture<RaftStatus> status = new CompletableFuture<>();
-    return consensus.offerUrgent(new ConsensusEvent.Describe(status)) ? status : stopped();
+    return consensus.offerUrgent(new ConsensusEvent.Describe(status)) ? status : failedWithStopped();
   }
 
   @Override
   public CompletableFuture<Void> transferTo(long targetId) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    return consensus.offerUrgent(new ConsensusEvent.Transfer(targetId, done)) ? done : stopped();
+    return consensus.offerUrgent(new ConsensusEvent.Transfer(targetId, done)) ? done : failedWithStopped();
   }
 
   /// Transfers leadership to the voter with the longest log. Completes with false if this member is
@@ -27,7 +27,7 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
   ///
   /// @param except a member to exclude, or [io.coxswain.raft.MemberId#NONE]
   public CompletableFuture<Boolean> stepDown(long except) {
-    return describe()
+    return raftStatus()
         .thenCompose(status ->
             status
                 .bestTransferee(except)
@@ -35,7 +35,7 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
                 .orElseGet(() -> CompletableFuture.completedFuture(false)));
   }
 
-  private static <T> CompletableFuture<T> stopped() {
+  private static <T> CompletableFuture<T> failedWithStopped() {
     return CompletableFuture.failedFuture(new RequestFailed(WireError.STOPPED));
   }
 }

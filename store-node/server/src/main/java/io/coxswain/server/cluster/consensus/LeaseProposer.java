@@ -36,7 +36,7 @@ public final class LeaseProposer implements LeaseAuthority {
   /// leader. The lessor may not know yet that the cluster was demoted, so the role is checked here.
   @Override
   public CompletableFuture<Void> confirmLeadership() {
-    return requests.linearizable().thenRun(() -> role.get().requirePrimary());
+    return requests.awaitReadIndex().thenRun(() -> role.get().requirePrimary());
   }
 
   @Override
@@ -69,7 +69,7 @@ public final class LeaseProposer implements LeaseAuthority {
   private void proposeAsLeader(
       long term, RequestKind kind, Stream<? extends MessageLite> messages) {
     List<Payload> payloads =
-        messages.map(request -> requests.leaderCommand(kind, request)).toList();
+        messages.map(request -> requests.encodeLeaderCommand(kind, request)).toList();
     consensus.offer(new ConsensusEvent.ProposeAsLeader(term, payloads));
   }
 }

@@ -106,7 +106,7 @@ public final class MembershipProposer implements Membership {
           expectedIndex,
           new ReconfigCheck.Proposer(memberId, requestId, clock.wallMillis() / 1000),
           verdict ->
-              failure(verdict).ifPresent(failure -> pending.changes().fail(requestId, failure)));
+              toException(verdict).ifPresent(failure -> pending.changes().fail(requestId, failure)));
     } else {
       world
           .toLeader()
@@ -151,7 +151,7 @@ public final class MembershipProposer implements Membership {
   }
 
   /// Checks and proposes a change that another member has forwarded. See [#propose].
-  public void proposeFor(
+  public void proposeForwarded(
       long member,
       long requestId,
       Change change,
@@ -164,7 +164,7 @@ public final class MembershipProposer implements Membership {
         onVerdict);
   }
 
-  private static Optional<RuntimeException> failure(ReconfigCheck.Verdict verdict) {
+  private static Optional<RuntimeException> toException(ReconfigCheck.Verdict verdict) {
     return switch (verdict) {
       case ReconfigCheck.Verdict.Denied(WireError error) -> Optional.of(new RequestFailed(error));
       case ReconfigCheck.Verdict.Outdated(long index) -> Optional.of(new MembershipMoved(index));

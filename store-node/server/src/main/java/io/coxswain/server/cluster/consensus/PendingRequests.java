@@ -89,17 +89,17 @@ public final class PendingRequests<T> {
   }
 
   /// The number of calls registered since the start.
-  public long registered() {
+  public long registeredCount() {
     return registered.sum();
   }
 
   /// The number of calls that have failed since the start.
-  public long failures() {
+  public long failureCount() {
     return failures.get();
   }
 
   /// How long the oldest pending call has waited, or 0 if there is none.
-  public long oldestNanos(long nowNanos) {
+  public long longestWaitNanos(long nowNanos) {
     return byId.values().stream()
         .mapToLong(waiting -> nowNanos - waiting.startNanos)
         .max()

@@ -70,7 +70,7 @@ final class ProposalQueue {
       if (!batch.isEmpty() && (alone || bytes > BATCH_BYTES_MAX)) {
         break;
       }
-      if (!next.claim().tryTake()) {
+      if (!next.claim().tryClaim()) {
         withdrawn.accept(waiting.removeFirst().requestId());
         continue;
       }

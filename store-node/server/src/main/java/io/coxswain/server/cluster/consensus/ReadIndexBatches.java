@@ -73,7 +73,7 @@ public final class ReadIndexBatches {
   }
 
   /// Counts the rounds that have waited for `slowNanos`, each only once. Their reads keep waiting.
-  public void countSlow(long nowNanos, long slowNanos) {
+  public void countSlowRounds(long nowNanos, long slowNanos) {
     for (Round round : inFlight.values()) {
       if (!round.counted && nowNanos - round.startNanos >= slowNanos) {
         round.counted = true;

@@ -69,11 +69,11 @@ public final class RequestProposer implements Proposals, Reads {
   public CompletableFuture<Applied> propose(
       Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     if (closed) {
-      return failed(WireError.STOPPED);
+      return failedFuture(WireError.STOPPED);
     }
     Backlog current = backlog.get();
     if (current.committed - current.applied > UNAPPLIED_MAX) {
-      return failed(WireError.TOO_MANY_REQUESTS);
+      return failedFuture(WireError.TOO_MANY_REQUESTS);
     }
     long id = ids.next();
     Bytes bytes;
@@ -90,7 +90,7 @@ public final class RequestProposer implements Proposals, Reads {
         && kind != RequestKind.IMPORT
         && kind != RequestKind.STANDBY
         && kind != RequestKind.COORDINATION) {
-      return failed(WireError.REQUEST_TOO_LARGE);
+      return failedFuture(WireError.REQUEST_TOO_LARGE);
     }
     return submit(id, new Payload.Command(bytes), claim);
   }
@@ -98,7 +98,7 @@ public final class RequestProposer implements Proposals, Reads {
   /// Encodes one of the leader's own requests, for which no caller waits.
   ///
   /// @throws RequestFailed `NOT_CAPABLE` if the kind needs a higher feature level
-  public Payload leaderCommand(RequestKind kind, MessageLite request) {
+  public Payload encodeLeaderCommand(RequestKind kind, MessageLite request) {
     return new Payload.Command(
         RequestEncoder.encode(level.get(), ids.next(), 0, Caller.MEMBER, kind, request));
   }
@@ -112,7 +112,7 @@ public final class RequestProposer implements Proposals, Reads {
     Optional<CompletableFuture<Applied>> waiting =
         pending.requests().register(id, payload.sizeBytes(), clock.nanoTime());
     if (waiting.isEmpty()) {
-      return failed(WireError.TOO_MANY_REQUESTS);
+      return failedFuture(WireError.TOO_MANY_REQUESTS);
     }
     if (!consensus.offer(new ConsensusEvent.Propose(id, payload, claim))) {
       pending.requests().fail(id, closed ? WireError.STOPPED : WireError.TOO_MANY_REQUESTS);
@@ -124,7 +124,7 @@ public final class RequestProposer implements Proposals, Reads {
   /// in effect once this member has applied the entry.
   public CompletableFuture<SetTimingResponse> proposeTiming(Timing next) {
     if (closed) {
-      return failed(WireError.STOPPED);
+      return failedFuture(WireError.STOPPED);
     }
     long id = ids.next();
     return submit(id, new Payload.Retiming(next, RequestEncoder.encodeOrigin(id, memberId)))
@@ -147,13 +147,13 @@ public final class RequestProposer implements Proposals, Reads {
   }
 
   @Override
-  public CompletableFuture<Void> linearizable() {
+  public CompletableFuture<Void> awaitReadIndex() {
     CompletableFuture<Void> reader = new CompletableFuture<>();
     if (closed) {
-      return failed(WireError.STOPPED);
+      return failedFuture(WireError.STOPPED);
     }
     if (!consensus.offer(new ConsensusEvent.Read(reader, clock.nanoTime()))) {
-      return failed(WireError.TOO_MANY_REQUESTS);
+      return failedFuture(WireError.TOO_MANY_REQUESTS);
     }
     return reader;
   }
@@ -169,7 +169,7 @@ public final class RequestProposer implements Proposals, Reads {
     var _ = consensus.offer(new ConsensusEvent.Removed());
   }
 
-  private static <T> CompletableFuture<T> failed(WireError error) {
+  private static <T> CompletableFuture<T> failedFuture(WireError error) {
     return CompletableFuture.failedFuture(new RequestFailed(error));
   }
 }

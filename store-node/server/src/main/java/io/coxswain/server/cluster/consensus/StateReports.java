@@ -9,26 +9,26 @@ import io.coxswain.server.cluster.state.RaftProgress;
 /// Reports the progress of applying and of snapshots to the consensus lane.
 public record StateReports(Mailbox<ConsensusEvent> consensus) implements RaftProgress {
   @Override
-  public void applied(long index) {
-    feed(new Input.Applied(index));
+  public void reportApplied(long index) {
+    offerInput(new Input.Applied(index));
   }
 
   @Override
-  public void termApplied(long term) {
+  public void reportTermApplied(long term) {
     consensus.offerUrgent(new ConsensusEvent.TermApplied(term));
   }
 
   @Override
-  public void snapshotInstalled(SnapshotMeta meta) {
-    LaneStuck.requireAccepted(feed(new Input.SnapshotInstalled(meta)), "consensus");
+  public void reportSnapshotInstalled(SnapshotMeta meta) {
+    LaneStuck.requireAccepted(offerInput(new Input.SnapshotInstalled(meta)), "consensus");
   }
 
   @Override
-  public void snapshotSent(long member, boolean complete) {
-    feed(new Input.SnapshotSent(member, complete));
+  public void reportSnapshotSent(long member, boolean complete) {
+    offerInput(new Input.SnapshotSent(member, complete));
   }
 
-  private boolean feed(Input input) {
+  private boolean offerInput(Input input) {
     return consensus.offerUrgent(new ConsensusEvent.Feed(input));
   }
 }

@@ -48,14 +48,14 @@ public final class Discovery {
               + " --initial-cluster that etcdctl member add prints.");
     }
     try (Registry registry = new Registry(settings, config.bootstrap().token(), files)) {
-      return new Discovery(registry, config).await();
+      return new Discovery(registry, config).awaitInitialCluster();
     }
   }
 
-  private InitialCluster await() throws InterruptedException {
+  private InitialCluster awaitInitialCluster() throws InterruptedException {
     while (true) {
       try {
-        int size = size();
+        int size = expectedClusterSize();
         List<Registry.Entry> initial = registry.members().stream().limit(size).toList();
         if (initial.size() == size) {
           return clusterOf(initial);
@@ -63,16 +63,16 @@ public final class Discovery {
         if (!initial.contains(self)) {
           registry.register(self);
         }
-        report("fewer than %d members have registered".formatted(size));
+        logWaitReason("fewer than %d members have registered".formatted(size));
       } catch (IOException unreachable) {
-        report(String.valueOf(unreachable.getMessage()));
+        logWaitReason(String.valueOf(unreachable.getMessage()));
       }
       Thread.sleep(POLL_INTERVAL);
     }
   }
 
-  private int size() throws IOException {
-    Integer size = Ints.tryParse(registry.size());
+  private int expectedClusterSize() throws IOException {
+    Integer size = Ints.tryParse(registry.readClusterSize());
     if (size == null || size <= 0) {
       throw new ConfigRefused(
           "discovery: %1$s is missing or is not a positive number. Check --discovery-token, or run: etcdctl put %1$s 3"
@@ -98,7 +98,7 @@ public final class Discovery {
     return cluster;
   }
 
-  private void report(String reason) {
+  private void logWaitReason(String reason) {
     if (!reason.equals(reported)) {
       reported = reason;
       LOG.atWarn().addKeyValue("reason", reason).log("waiting for discovery");

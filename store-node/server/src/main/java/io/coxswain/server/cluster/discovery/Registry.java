@@ -46,15 +46,15 @@ final class Registry implements AutoCloseable {
     if (!settings.caFile().isEmpty()) {
       entries.put(
           ClientCredentials.CA_CERTIFICATE,
-          read(files, "--discovery-cacert", settings.caFile(), Pem::certificates));
+          readPem(files, "--discovery-cacert", settings.caFile(), Pem::certificates));
     }
     if (!settings.certFile().isEmpty()) {
       entries.put(
           ClientCredentials.CERTIFICATE,
-          read(files, "--discovery-cert", settings.certFile(), Pem::certificates));
+          readPem(files, "--discovery-cert", settings.certFile(), Pem::certificates));
       entries.put(
           ClientCredentials.KEY,
-          read(files, "--discovery-key", settings.keyFile(), Pem::privateKey));
+          readPem(files, "--discovery-key", settings.keyFile(), Pem::privateKey));
     }
     if (!settings.user().isEmpty()) {
       entries.put(ClientCredentials.USERNAME, settings.user());
@@ -67,7 +67,7 @@ final class Registry implements AutoCloseable {
     Object parse(Pem pem) throws IOException;
   }
 
-  private static String read(HostFiles files, String flag, String path, Parser expected) {
+  private static String readPem(HostFiles files, String flag, String path, Parser expected) {
     try {
       Pem pem = Pem.of(path, files.read(path));
       var _ = expected.parse(pem);
@@ -82,7 +82,7 @@ final class Registry implements AutoCloseable {
   }
 
   /// The value of [#sizeKey()], or an empty string.
-  String size() throws IOException {
+  String readClusterSize() throws IOException {
     List<KeyValue> found = range(RangeRequest.newBuilder().setKey(bytes(sizeKey())));
     return found.isEmpty() ? "" : found.getFirst().getValue().toStringUtf8();
   }
@@ -111,14 +111,14 @@ final class Registry implements AutoCloseable {
             .setKey(bytes(prefix + "members/" + member.id()))
             .setValue(bytes(member.urls()))
             .build();
-    var _ = connection.call(channel -> kv(channel).put(put));
+    var _ = connection.call(channel -> kvStub(channel).put(put));
   }
 
   private List<KeyValue> range(RangeRequest.Builder request) throws IOException {
-    return connection.call(channel -> kv(channel).range(request.build())).getKvsList();
+    return connection.call(channel -> kvStub(channel).range(request.build())).getKvsList();
   }
 
-  private KVGrpc.KVBlockingStub kv(Channel channel) {
+  private KVGrpc.KVBlockingStub kvStub(Channel channel) {
     return KVGrpc.newBlockingStub(channel).withDeadlineAfter(timeout);
   }
 

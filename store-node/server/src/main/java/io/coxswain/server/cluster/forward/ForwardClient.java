@@ -32,7 +32,7 @@ public final class ForwardClient implements PeerCalls {
   }
 
   @Override
-  public CompletableFuture<Long> renew(long leader, long leaseId) {
+  public CompletableFuture<Long> renewLease(long leader, long leaseId) {
     return call(leader, ForwardCodec.renewalRequest(leaseId))
         .thenApply(reply -> reply.getLeaseRenewal().getTtlSeconds(0));
   }
@@ -44,15 +44,15 @@ public final class ForwardClient implements PeerCalls {
   }
 
   @Override
-  public CompletableFuture<HashAnswer> hash(long member, long revision, Duration localDuration) {
+  public CompletableFuture<HashAnswer> requestHash(long member, long revision, Duration localDuration) {
     return ForwardCodec.failOnError(
             transport.forward(
-                member, ForwardCodec.hashRequest(revision), deadlines.hash(member, localDuration)))
+                member, ForwardCodec.hashRequest(revision), deadlines.hashTimeout(member, localDuration)))
         .thenApply(ForwardCodec::hashReply);
   }
 
   @Override
-  public CompletableFuture<Telemetry> telemetry(long member, Assessment assessment) {
+  public CompletableFuture<Telemetry> exchangeTelemetry(long member, Assessment assessment) {
     return ForwardCodec.failOnError(
             transport.forward(
                 member,
@@ -62,10 +62,10 @@ public final class ForwardClient implements PeerCalls {
   }
 
   @Override
-  public CompletableFuture<FeatureSupport> features(long member) {
+  public CompletableFuture<FeatureSupport> queryFeatureSupport(long member) {
     return transport
-        .forward(member, ForwardCodec.featuresRequest(), deadlines.call(member))
-        .thenApply(ForwardCodec::featureSupport);
+        .forward(member, ForwardCodec.featuresRequest(), deadlines.peerCallTimeout(member))
+        .thenApply(ForwardCodec::decodeFeatureSupport);
   }
 
   @Override
@@ -76,7 +76,7 @@ public final class ForwardClient implements PeerCalls {
       long requestId,
       Consumer<RuntimeException> onRefused) {
     var _ =
-        call(leader, ForwardCodec.change(change, expectedIndex, requestId))
+        call(leader, ForwardCodec.convertChange(change, expectedIndex, requestId))
             .whenComplete((reply, failure) -> {
               if (failure != null) {
                 onRefused.accept(
@@ -91,6 +91,6 @@ public final class ForwardClient implements PeerCalls {
   }
 
   private CompletableFuture<ForwardReply> call(long member, ForwardRequest request) {
-    return ForwardCodec.failOnError(transport.forward(member, request, deadlines.call(member)));
+    return ForwardCodec.failOnError(transport.forward(member, request, deadlines.peerCallTimeout(member)));
   }
 }

@@ -46,7 +46,7 @@ public final class ForwardCodec {
 
   /// Decodes a member's feature support. A release without feature levels rejects the request, and
   /// that error is treated as an empty response.
-  static FeatureSupport featureSupport(ForwardReply reply) {
+  static FeatureSupport decodeFeatureSupport(ForwardReply reply) {
     if (reply.getError().equals(WireError.UNHEALTHY.name())) {
       throw new RequestFailed(WireError.UNHEALTHY);
     }
@@ -59,7 +59,7 @@ public final class ForwardCodec {
         .build();
   }
 
-  static ForwardRequest change(Change change, OptionalLong expectedIndex, long requestId) {
+  static ForwardRequest convertChange(Change change, OptionalLong expectedIndex, long requestId) {
     MembershipChange.Builder wire = MembershipChange.newBuilder().setRequestId(requestId);
     expectedIndex.ifPresent(wire::setExpectedMembershipIndex);
     switch (change) {
@@ -74,7 +74,7 @@ public final class ForwardCodec {
   }
 
   /// Decodes a membership change, or returns empty if none is set.
-  static Optional<Change> change(MembershipChange wire) {
+  static Optional<Change> convertChange(MembershipChange wire) {
     return switch (wire.getChangeCase()) {
       case ADD ->
           Optional.of(new Change.Add(wire.getAdd().getPeerUrlsList(), wire.getAdd().getLearner()));

@@ -63,18 +63,18 @@ public record ForwardHandler(
           CompletableFuture.completedFuture(
               ForwardReply.newBuilder().setFeatureSupport(features.get()).build());
       case MEMBERSHIP_CHANGE -> proposeChange(request);
-      case QUESTION_NOT_SET -> notCapable();
+      case QUESTION_NOT_SET -> notCapableReply();
     };
   }
 
   private CompletableFuture<ForwardReply> proposeChange(ForwardRequest request) {
     MembershipChange wire = request.getMembershipChange();
-    Optional<Change> change = ForwardCodec.change(wire);
+    Optional<Change> change = ForwardCodec.convertChange(wire);
     if (change.isEmpty()) {
-      return notCapable();
+      return notCapableReply();
     }
     CompletableFuture<ForwardReply> reply = new CompletableFuture<>();
-    membership.proposeFor(
+    membership.proposeForwarded(
         request.getRoute().getFromId(),
         wire.getRequestId(),
         change.get(),
@@ -83,7 +83,7 @@ public record ForwardHandler(
     return reply;
   }
 
-  private static CompletableFuture<ForwardReply> notCapable() {
+  private static CompletableFuture<ForwardReply> notCapableReply() {
     return CompletableFuture.completedFuture(ForwardCodec.errorReply(WireError.NOT_CAPABLE));
   }
 }

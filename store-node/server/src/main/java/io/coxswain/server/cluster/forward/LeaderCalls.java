@@ -29,7 +29,7 @@ final class LeaderCalls {
   LeaderCalls(LeaderFeed leaders, Reads reads) {
     this.leaders = leaders;
     this.reads = reads;
-    var _ = leaders.listen(lead -> onLeader(lead.leaderId()));
+    var _ = leaders.subscribe(lead -> onLeaderChange(lead.leaderId()));
   }
 
   /// @param request sends the request to the member with the given ID
@@ -39,7 +39,7 @@ final class LeaderCalls {
     return call.result;
   }
 
-  private void onLeader(long leader) {
+  private void onLeaderChange(long leader) {
     List<Call<?>> stale;
     synchronized (this) {
       stale = waiting.stream().filter(call -> leader != 0 && call.target != leader).toList();
@@ -53,7 +53,7 @@ final class LeaderCalls {
   /// Resends the calls after a linearizable read. The read waits until the new leader has committed
   /// an entry, and moves the work off the consensus lane.
   private void retry(List<Call<?>> calls) {
-    var _ = reads.linearizable().whenComplete((_, _) -> calls.forEach(Call::send));
+    var _ = reads.awaitReadIndex().whenComplete((_, _) -> calls.forEach(Call::send));
   }
 
   private final class Call<T> {
@@ -86,7 +86,7 @@ final class LeaderCalls {
               : request.apply(leader);
       var _ =
           response.whenComplete((value, failure) -> {
-            boolean latest = end(attempt);
+            boolean latest = finishAttempt(attempt);
             if (failure == null) {
               result.complete(value);
             } else if (latest) {
@@ -96,7 +96,7 @@ final class LeaderCalls {
     }
 
     /// Ends an attempt. Returns false if a later attempt has replaced it.
-    private boolean end(int attempt) {
+    private boolean finishAttempt(int attempt) {
       synchronized (LeaderCalls.this) {
         boolean latest = attempt == attempts - 1;
         if (latest) {

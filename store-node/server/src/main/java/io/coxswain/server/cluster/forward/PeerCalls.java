@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 public interface PeerCalls extends MembershipProposer.ToLeader {
 
   /// Asks the leader to renew a lease.
-  CompletableFuture<Long> renew(long leader, long leaseId);
+  CompletableFuture<Long> renewLease(long leader, long leaseId);
 
   /// Asks the leader for a lease's remaining TTL.
   CompletableFuture<Optional<TimeToLive>> timeToLive(long leader, long leaseId);
@@ -23,11 +23,11 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
   /// Asks a member for a hash of everything up to a revision.
   ///
   /// @param localDuration how long this member took for the same hash
-  CompletableFuture<HashAnswer> hash(long member, long revision, Duration localDuration);
+  CompletableFuture<HashAnswer> requestHash(long member, long revision, Duration localDuration);
 
   /// Sends an assessment to a member and returns that member's telemetry.
-  CompletableFuture<Telemetry> telemetry(long member, Assessment assessment);
+  CompletableFuture<Telemetry> exchangeTelemetry(long member, Assessment assessment);
 
   /// Asks a member which feature level it supports.
-  CompletableFuture<FeatureSupport> features(long member);
+  CompletableFuture<FeatureSupport> queryFeatureSupport(long member);
 }

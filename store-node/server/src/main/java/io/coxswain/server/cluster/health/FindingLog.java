@@ -11,16 +11,16 @@ public final class FindingLog {
 
   private FindingLog() {}
 
-  static boolean isSame(Finding one, Finding other) {
+  static boolean hasSameCauseAndCulprit(Finding one, Finding other) {
     return one.getCause().equals(other.getCause()) && one.getCulprit().equals(other.getCulprit());
   }
 
   /// Logs the findings that have appeared, changed their severity or cleared between `before` and
   /// `after`.
-  public static void changes(List<Finding> before, List<Finding> after) {
+  public static void logChanges(List<Finding> before, List<Finding> after) {
     for (Finding now : after) {
       if (before.stream()
-          .noneMatch(old -> isSame(old, now) && old.getHarmful() == now.getHarmful())) {
+          .noneMatch(old -> hasSameCauseAndCulprit(old, now) && old.getHarmful() == now.getHarmful())) {
         (now.getHarmful() ? LOG.atWarn() : LOG.atInfo())
             .addKeyValue("cause", now.getCause())
             .addKeyValue("culprit", now.getCulprit())
@@ -31,7 +31,7 @@ public final class FindingLog {
       }
     }
     for (Finding old : before) {
-      if (after.stream().noneMatch(now -> isSame(old, now))) {
+      if (after.stream().noneMatch(now -> hasSameCauseAndCulprit(old, now))) {
         LOG.atInfo()
             .addKeyValue("cause", old.getCause())
             .addKeyValue("culprit", old.getCulprit())

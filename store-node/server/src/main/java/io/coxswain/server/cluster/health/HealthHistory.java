@@ -23,7 +23,7 @@ final class HealthHistory {
   private long checkedMillis;
   private long leaderWorkedMillis;
   private long recoveredMillis;
-  private boolean sickBesideLeader;
+  private boolean wasSickWithWorkingLeader;
   private boolean startupComplete;
 
   HealthHistory(LongFunction<String> names, Clock clock) {
@@ -31,32 +31,32 @@ final class HealthHistory {
     this.clock = clock;
   }
 
-  Health complete(Health verdict, Observation seen, long nowMillis) {
+  Health updateAndAnnotate(Health verdict, Observation observation, long nowMillis) {
     boolean sick = verdict.getSickness() != Sickness.NONE;
     if (verdict.getLeaderWorks()) {
       leaderWorkedMillis = nowMillis;
     }
     // Delay readiness only if the member was sick while the leader worked. After a loss of quorum
     // no member is ready, so the delay would prolong the outage.
-    boolean besideLeader = sick && verdict.getLeaderWorks();
-    if (besideLeader && sickBesideLeader) {
+    boolean sickWithWorkingLeader = sick && verdict.getLeaderWorks();
+    if (sickWithWorkingLeader && wasSickWithWorkingLeader) {
       recoveredMillis = nowMillis + RECOVERY_MILLIS;
     }
-    sickBesideLeader = besideLeader;
+    wasSickWithWorkingLeader = sickWithWorkingLeader;
 
-    boolean writesStalled = nowMillis - leaderWorkedMillis >= 2 * seen.deadlineMillis();
+    boolean writesStalled = nowMillis - leaderWorkedMillis >= 2 * observation.deadlineMillis();
     findings =
-        new HealthFindings(seen.cluster(), verdict, names)
+        new HealthFindings(observation.cluster(), verdict, names)
             .list(writesStalled).stream()
-                .map(finding -> dated(finding, nowMillis - checkedMillis))
+                .map(finding -> withStartTimeAndDuration(finding, nowMillis - checkedMillis))
                 .toList();
     checkedMillis = nowMillis;
     startupComplete |=
         verdict.getLeaderWorks()
             && !sick
-            && seen.log().ageMillis() == 0
-            && seen.apply().ageMillis() == 0
-            && seen.cluster().reachesAllVoters();
+            && observation.log().ageMillis() == 0
+            && observation.apply().ageMillis() == 0
+            && observation.cluster().reachesAllVoters();
     return verdict.toBuilder()
         .setRecovering(!sick && nowMillis < recoveredMillis)
         .addAllFindings(findings)
@@ -64,9 +64,9 @@ final class HealthHistory {
         .build();
   }
 
-  private Finding dated(Finding finding, long elapsedMillis) {
+  private Finding withStartTimeAndDuration(Finding finding, long elapsedMillis) {
     for (Finding earlier : findings) {
-      if (FindingLog.isSame(earlier, finding)) {
+      if (FindingLog.hasSameCauseAndCulprit(earlier, finding)) {
         return finding.toBuilder()
             .setSinceUnixMillis(earlier.getSinceUnixMillis())
             .setPendingMillis(earlier.getPendingMillis() + elapsedMillis)

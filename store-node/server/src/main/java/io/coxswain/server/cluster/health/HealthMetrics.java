@@ -17,11 +17,11 @@ public final class HealthMetrics {
         HealthMetric.SICK, () -> health.get().getSickness() == Health.Sickness.NONE ? 0 : 1);
     for (HealthCause cause : HealthCause.values()) {
       metrics.registerCallback(
-          HealthMetric.FINDING, () -> has(health.get(), cause) ? 1 : 0, cause.label());
+          HealthMetric.FINDING, () -> hasFinding(health.get(), cause) ? 1 : 0, cause.label());
     }
   }
 
-  private static boolean has(Health health, HealthCause cause) {
+  private static boolean hasFinding(Health health, HealthCause cause) {
     return health.getFindingsList().stream()
         .anyMatch(finding -> finding.getCause().equals(cause.label()));
   }

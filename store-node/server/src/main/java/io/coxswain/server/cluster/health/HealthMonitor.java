@@ -26,14 +26,14 @@ public final class HealthMonitor implements Lane<RaftStatus> {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
 
-  /// The number of checks within [Deadlines#progress()].
+  /// The number of checks within [Deadlines#progressTimeout()].
   static final int CHECKS_PER_DEADLINE = 6;
 
   /// A finding is logged only after it has lasted this long, because every member restart causes
   /// brief findings.
   private static final long LOGGED_AFTER_MILLIS = 10_000;
 
-  private final Mailbox<RaftStatus> own;
+  private final Mailbox<RaftStatus> mailbox;
   private final Context member;
   private final Clock clock;
   private final HealthObserver observer;
@@ -57,8 +57,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       Deadlines deadlines) {}
 
   /// @param status the Raft status at startup
-  public HealthMonitor(Mailbox<RaftStatus> own, Context member, RaftStatus status, Clock clock) {
-    this.own = own;
+  public HealthMonitor(Mailbox<RaftStatus> mailbox, Context member, RaftStatus status, Clock clock) {
+    this.mailbox = mailbox;
     this.member = member;
     this.status = status;
     this.clock = clock;
@@ -79,7 +79,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   }
 
   private long intervalNanos() {
-    return member.deadlines().progress().toNanos() / CHECKS_PER_DEADLINE;
+    return member.deadlines().progressTimeout().toNanos() / CHECKS_PER_DEADLINE;
   }
 
   @Override
@@ -95,7 +95,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     }
     dueNanos = clock.nanoTime() + intervalNanos();
     CompletableFuture<RaftStatus> response = new CompletableFuture<>();
-    var _ = response.thenAccept(own::offer);
+    var _ = response.thenAccept(mailbox::offer);
     awaitsStatus = member.consensus().offerUrgent(new ConsensusEvent.Describe(response));
   }
 
@@ -116,32 +116,32 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(runningNanos);
 
     Health before = health;
-    Observation seen = observer.observe(status, before, nowMillis, paused);
-    Health after = history.complete(HealthRule.evaluate(seen), seen, nowMillis);
+    Observation observation = observer.observe(status, before, nowMillis, paused);
+    Health after = history.updateAndAnnotate(HealthRule.evaluate(observation), observation, nowMillis);
     health = after;
     member
         .network()
         .broadcast(
-            seen.cluster().report(status.id()).toBuilder()
+            observation.cluster().reportOf(status.id()).toBuilder()
                 .setSickness(after.getSickness())
                 .setRecovering(after.getRecovering())
                 .build());
     if (!awaitsStatus) {
-      moves.consider(status, seen.cluster(), after.getSickness(), member.members().get());
+      moves.moveLeadershipIfNeeded(status, observation.cluster(), after.getSickness(), member.members().get());
     }
-    log(before, after);
+    logHealthChanges(before, after);
   }
 
-  private static void log(Health before, Health after) {
+  private static void logHealthChanges(Health before, Health after) {
     if (before.getSickness() != after.getSickness()) {
       LOG.atInfo()
           .addKeyValue("sickness", after.getSickness())
           .log("the health of this member changed");
     }
-    FindingLog.changes(lasting(before), lasting(after));
+    FindingLog.logChanges(findingsOldEnoughToLog(before), findingsOldEnoughToLog(after));
   }
 
-  private static List<Finding> lasting(Health health) {
+  private static List<Finding> findingsOldEnoughToLog(Health health) {
     return health.getFindingsList().stream()
         .filter(finding -> finding.getPendingMillis() >= LOGGED_AFTER_MILLIS)
         .toList();

@@ -28,7 +28,7 @@ final class HealthMoves {
   private static final int RETRY_CHECKS = 20 * HealthMonitor.CHECKS_PER_DEADLINE;
 
   private final Mailbox<ConsensusEvent> consensus;
-  private boolean wantedBefore;
+  private boolean moveWantedInLastCheck;
   private int checksUntilRetry;
 
   HealthMoves(Mailbox<ConsensusEvent> consensus) {
@@ -37,20 +37,20 @@ final class HealthMoves {
 
   /// Moves leadership if [LeadershipRule] asks for it in two consecutive checks. One check is not
   /// enough, because the members' reports arrive at different times. Call this once per check.
-  void consider(RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
+  void moveLeadershipIfNeeded(RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
     boolean leads = status.role() == RoleKind.LEADER;
     checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;
     Optional<LeadershipRule.Move> move =
         leads
-            ? LeadershipRule.of(cluster, sickness, candidates(status, members))
+            ? LeadershipRule.chooseTransfer(cluster, sickness, successorCandidates(status, members))
             : Optional.empty();
-    if (wantedBefore) {
-      move.ifPresent(confirmed -> begin(status, confirmed));
+    if (moveWantedInLastCheck) {
+      move.ifPresent(confirmed -> transferOrStepDown(status, confirmed));
     }
-    wantedBefore = move.isPresent();
+    moveWantedInLastCheck = move.isPresent();
   }
 
-  private void begin(RaftStatus status, LeadershipRule.Move move) {
+  private void transferOrStepDown(RaftStatus status, LeadershipRule.Move move) {
     boolean stepsDown = move.reason() == LeadershipRule.Reason.NO_QUORUM;
     if (!stepsDown && (checksUntilRetry > 0 || status.transferee() != MemberId.NONE)) {
       return;
@@ -74,7 +74,7 @@ final class HealthMoves {
     };
   }
 
-  private static List<LeadershipRule.Candidate> candidates(
+  private static List<LeadershipRule.Candidate> successorCandidates(
       RaftStatus status, List<Member> members) {
     List<LeadershipRule.Candidate> candidates = new ArrayList<>();
     for (Member member : members) {

@@ -44,8 +44,8 @@ final class HealthObserver {
   /// @param before the result of the previous check
   /// @param paused whether a process pause delayed this check
   Observation observe(RaftStatus status, Health before, long nowMillis, boolean paused) {
-    long deadline = deadlines.progress().toMillis();
-    Map<Long, Reception.Signs> signs = network.takeSigns();
+    long deadline = deadlines.progressTimeout().toMillis();
+    Map<Long, Reception.Signs> activity = network.drainPeerActivity();
     long proposed = status.role() == RoleKind.LEADER ? status.lastIndex() : 0;
     HealthReport.Builder own =
         HealthReport.newBuilder()
@@ -58,17 +58,17 @@ final class HealthObserver {
 
     // If one link looks blocked, probe the MTU of all links, so that leadership does not move to a
     // member whose link has the same fault.
-    boolean probeNow = track(status.id(), signs, paused);
+    boolean probeNow = updateLinkTrackers(status.id(), activity, paused);
     Map<Long, HealthReport> reports = new TreeMap<>();
     links.forEach((id, link) -> {
       own.addLinks(link.evaluate(nowMillis, probeNow));
-      link.report().ifPresent(report -> reports.put(id, report));
+      link.peerReport().ifPresent(report -> reports.put(id, report));
     });
     reports.put(status.id(), own.build());
 
     Set<Long> refusing = new HashSet<>();
     long committed = status.commit();
-    for (Map.Entry<Long, Reception.Signs> peer : signs.entrySet()) {
+    for (Map.Entry<Long, Reception.Signs> peer : activity.entrySet()) {
       committed = Math.max(committed, peer.getValue().appliedIndex());
       if (peer.getValue().refusing()) {
         refusing.add(peer.getKey());
@@ -76,7 +76,7 @@ final class HealthObserver {
     }
     List<Long> voters = status.conf().voters();
     long applicable =
-        Math.min(appliedByQuorum(voters, signs), Math.min(status.commit(), status.persisted()));
+        Math.min(indexAppliedByQuorum(voters, activity), Math.min(status.commit(), status.persisted()));
     return new Observation(
         new Connectivity(status.id(), voters, reports, refusing),
         log.update(committed, status.commit(), nowMillis),
@@ -86,24 +86,24 @@ final class HealthObserver {
   }
 
   /// Updates each link's tracker, and returns whether any link has just started to look blocked.
-  private boolean track(long self, Map<Long, Reception.Signs> signs, boolean paused) {
-    links.keySet().retainAll(signs.keySet());
+  private boolean updateLinkTrackers(long self, Map<Long, Reception.Signs> activity, boolean paused) {
+    links.keySet().retainAll(activity.keySet());
     boolean suspect = false;
-    for (Map.Entry<Long, Reception.Signs> peer : signs.entrySet()) {
+    for (Map.Entry<Long, Reception.Signs> peer : activity.entrySet()) {
       LinkTracker link =
           links.computeIfAbsent(
               peer.getKey(),
               id -> new LinkTracker(self, id, new MtuProbe(id, network, deadlines, clock)));
-      suspect |= link.take(peer.getValue(), paused);
+      suspect |= link.recordActivity(peer.getValue(), paused);
     }
     return suspect;
   }
 
   /// The highest index that a quorum of voters has applied, not counting this member.
-  private static long appliedByQuorum(List<Long> voters, Map<Long, Reception.Signs> signs) {
+  private static long indexAppliedByQuorum(List<Long> voters, Map<Long, Reception.Signs> activity) {
     long[] applied = new long[voters.size()];
     for (int i = 0; i < applied.length; i++) {
-      Reception.Signs peer = signs.get(voters.get(i));
+      Reception.Signs peer = activity.get(voters.get(i));
       applied[i] = peer == null ? 0 : peer.appliedIndex();
     }
     Arrays.sort(applied);

@@ -45,23 +45,23 @@ final class LinkTracker {
   /// just become late while the control connection still works.
   ///
   /// @param paused whether this process was paused, and so cannot tell if the link was stable
-  boolean take(Reception.Signs signs, boolean paused) {
-    everHeard |= signs.control();
-    controlSilence = signs.control() ? 0 : controlSilence + 1;
-    appendSilence = signs.append() ? 0 : appendSilence + 1;
-    reportAge = signs.report().isPresent() ? 0 : reportAge + 1;
-    report = reportAge < LATE_CHECKS ? signs.report().or(() -> report) : Optional.empty();
+  boolean recordActivity(Reception.Signs activity, boolean paused) {
+    everHeard |= activity.control();
+    controlSilence = activity.control() ? 0 : controlSilence + 1;
+    appendSilence = activity.append() ? 0 : appendSilence + 1;
+    reportAge = activity.report().isPresent() ? 0 : reportAge + 1;
+    report = reportAge < LATE_CHECKS ? activity.report().or(() -> report) : Optional.empty();
     stableChecks = isLate() || probe.isFailing() || paused ? 0 : stableChecks + 1;
 
     boolean wasSuspect = suspect;
-    State theirs = stateAtPeer();
+    State theirs = stateReportedByPeer();
     suspect =
         controlSilence < LATE_CHECKS
             && (appendSilence >= LATE_CHECKS || theirs == State.LATE || theirs == State.BLOCKED);
     return suspect && !wasSuspect;
   }
 
-  /// Advances the MTU probe, and returns this member's view of the link. Call it after [#take].
+  /// Advances the MTU probe, and returns this member's view of the link. Call it after [#recordActivity].
   LinkHealth evaluate(long nowMillis, boolean probeNow) {
     if (!everHeard || controlSilence >= BROKEN_CHECKS) {
       probe.reset();
@@ -69,7 +69,7 @@ final class LinkTracker {
       probe.update(nowMillis, probeNow);
     }
     blockedByMtu =
-        probe.isFailing() && (blockedByMtu || isBlocked() || stateAtPeer() == State.BLOCKED);
+        probe.isFailing() && (blockedByMtu || isBlocked() || stateReportedByPeer() == State.BLOCKED);
     return LinkHealth.newBuilder()
         .setMemberId(peer)
         .setState(state())
@@ -78,7 +78,7 @@ final class LinkTracker {
   }
 
   /// The peer's latest health report, or empty if there is no recent one.
-  Optional<HealthReport> report() {
+  Optional<HealthReport> peerReport() {
     return report;
   }
 
@@ -103,7 +103,7 @@ final class LinkTracker {
     return !everHeard || Math.max(controlSilence, appendSilence) >= LATE_CHECKS;
   }
 
-  private State stateAtPeer() {
-    return report.map(theirs -> Connectivity.link(theirs, self).getState()).orElse(State.UNKNOWN);
+  private State stateReportedByPeer() {
+    return report.map(theirs -> Connectivity.linkHealth(theirs, self).getState()).orElse(State.UNKNOWN);
   }
 }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class MtuProbe {
 
   private static final long INTERVAL_MILLIS = 8000;
-  private static final ForwardRequest SMALL = request(0);
+  private static final ForwardRequest SMALL = paddedRequest(0);
 
   /// A request that is larger than a jumbo frame, and so fills a packet at any common MTU.
-  private static final ForwardRequest LARGE = request(9216);
+  private static final ForwardRequest LARGE = paddedRequest(9216);
 
   /// The number of failed probes that causes a finding. A single failure may be due to a process
   /// pause on either member.
@@ -47,7 +47,7 @@ final class MtuProbe {
     this.clock = clock;
   }
 
-  private static ForwardRequest request(int paddingBytes) {
+  private static ForwardRequest paddedRequest(int paddingBytes) {
     return ForwardRequest.newBuilder()
         .setFeatureInspection(FeatureInspection.getDefaultInstance())
         .setPadding(ByteString.copyFrom(new byte[paddingBytes]))
@@ -67,7 +67,7 @@ final class MtuProbe {
         // handshake can need full-size packets.
         failures++;
       }
-      dueMillis = nowMillis + (passed ? INTERVAL_MILLIS : deadlines.progress().toMillis());
+      dueMillis = nowMillis + (passed ? INTERVAL_MILLIS : deadlines.progressTimeout().toMillis());
     }
     if (running == null && (urgent || nowMillis >= dueMillis)) {
       running = start();
@@ -77,15 +77,15 @@ final class MtuProbe {
   private CompletableFuture<Result> start() {
     long startNanos = clock.nanoTime();
     return links
-        .forward(peer, SMALL, deadlines.call(peer))
+        .forward(peer, SMALL, deadlines.peerCallTimeout(peer))
         .thenCompose(_ ->
-            sendLarge(Duration.ofNanos(clock.nanoTime() - startNanos))
+            sendLargeRequest(Duration.ofNanos(clock.nanoTime() - startNanos))
                 .handle((_, failure) -> failure == null ? Result.PASSED : Result.LARGE_LOST))
         .exceptionally(_ -> Result.SMALL_LOST);
   }
 
-  private CompletableFuture<ForwardReply> sendLarge(Duration small) {
-    return links.forward(peer, LARGE, deadlines.fullSizeProbe(small));
+  private CompletableFuture<ForwardReply> sendLargeRequest(Duration smallRoundTrip) {
+    return links.forward(peer, LARGE, deadlines.mtuProbeTimeout(smallRoundTrip));
   }
 
   /// Discards all results. Called when the peer is silent, because failed probes then say nothing

@@ -79,14 +79,14 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
 
   @Override
   public void onDeadline() {
-    schedule.ifPresent(this::check);
+    schedule.ifPresent(this::compactIfDue);
   }
 
-  private void check(CompactionSchedule current) {
+  private void compactIfDue(CompactionSchedule current) {
     long now = clock.nanoTime();
     nextCheckNanos = now + current.intervalNanos();
     boolean mayCompact = member.isLeader().getAsBoolean() && !compacting;
-    OptionalLong due = current.check(now, member.revision().getAsLong(), mayCompact);
+    OptionalLong due = current.pollRevisionToCompact(now, member.revision().getAsLong(), mayCompact);
     if (due.isPresent()) {
       compact(due.getAsLong());
     }
@@ -104,7 +104,7 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
   }
 
   private void onCompactionEnded(long revision, @Nullable Throwable failure) {
-    if (failure == null || isCompacted(failure)) {
+    if (failure == null || isAlreadyCompactedError(failure)) {
       schedule.ifPresent(current -> current.onCompacted(revision, clock.nanoTime()));
       LOG.atInfo().addKeyValue("revision", revision).log("auto-compaction completed");
     } else {
@@ -116,7 +116,7 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
   }
 
   /// Whether the revision was already compacted, for example by a client.
-  private static boolean isCompacted(Throwable failure) {
+  private static boolean isAlreadyCompactedError(Throwable failure) {
     return Causes.unwrap(failure) instanceof RequestFailed refused
         && refused.error() == WireError.COMPACTED;
   }

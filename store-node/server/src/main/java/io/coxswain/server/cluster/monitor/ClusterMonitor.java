@@ -112,14 +112,14 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   /// Completes when this member has applied the attributes that it published at startup.
-  public CompletableFuture<Void> published() {
+  public CompletableFuture<Void> whenAttributesPublished() {
     return published;
   }
 
   /// Completes when this member has applied everything that was committed when it started. If it
   /// reaches no quorum within the request timeout, its local commit index is enough, so that
   /// administrators can inspect its status and data during the outage.
-  public CompletableFuture<Void> caughtUp() {
+  public CompletableFuture<Void> whenCaughtUp() {
     return caughtUp;
   }
 
@@ -163,10 +163,10 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   public void onDeadline() {
     roundAtNanos = clock.nanoTime() + ROUND_NANOS;
     if (!published.isDone() && publishesInFlight == 0) {
-      publish();
+      publishAttributes();
     } else if (!published.isDone() && isPublishOverdue()) {
       republishDelayNanos *= 2;
-      publish();
+      publishAttributes();
     } else if (published.isDone() && publishesInFlight == 0) {
       publishSite();
     }
@@ -185,7 +185,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     var _ =
         member
             .requests()
-            .linearizable()
+            .awaitReadIndex()
             .whenComplete((_, failure) -> mailbox.offerUrgent(new Event.Read(failure == null)));
   }
 
@@ -203,7 +203,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   /// low, as in every new cluster.
   private void publishSite() {
     OwnAttributes attributes = member.attributes();
-    if (attributes.isSiteUnsupportedAt(level())) {
+    if (attributes.isSiteUnsupportedAt(featureLevel())) {
       if (!siteWarned && clock.nanoTime() - publishedAtNanos > LEVEL_WAIT_NANOS) {
         siteWarned = true;
         LOG.warn(
@@ -212,21 +212,21 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       }
     } else if (member.state().appliedMetadata().members().members().stream()
         .anyMatch(one -> one.id() == member.id() && !one.site().equals(attributes.site()))) {
-      publish();
+      publishAttributes();
     }
   }
 
-  private FeatureLevel level() {
+  private FeatureLevel featureLevel() {
     return member.state().appliedMetadata().features().level();
   }
 
-  private void publish() {
+  private void publishAttributes() {
     publishesInFlight++;
     publishedAtNanos = clock.nanoTime();
     ClusterMemberAttrSetRequest announcement =
         ClusterMemberAttrSetRequest.newBuilder()
             .setMemberID(member.id())
-            .setMemberAttributes(member.attributes().forLevel(level()))
+            .setMemberAttributes(member.attributes().forLevel(featureLevel()))
             .build();
     var _ =
         member
@@ -244,7 +244,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   private void runLeaderTasks() {
-    member.levels().maintain(actingTerm != 0);
+    member.levels().reconcileLevelAndFormat(actingTerm != 0);
     if (actingTerm == 0) {
       return;
     }
@@ -263,13 +263,13 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     member.state().alarms().stream()
         .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
         .filter(alarm -> member.state().appliedMetadata().members().isRemoved(alarm.getMemberID()))
-        .forEach(this::disarm);
+        .forEach(this::disarmOrphanedAlarm);
   }
 
   /// On the leader, proposes the next step of measuring new tenants' MVCC history. Only one step is
   /// in flight, so that client requests are applied between the steps.
   private void countTenantHistory() {
-    if (actingTerm == 0 || countingHistory || !member.state().tenantSpace().isCounting()) {
+    if (actingTerm == 0 || countingHistory || !member.state().tenantSpace().isCountingHistory()) {
       return;
     }
     countingHistory = true;
@@ -283,7 +283,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
 
   /// Clears the NOSPACE alarm of a removed member. As in etcd, an alarm for an ID that was never a
   /// member must be cleared by whoever raised it.
-  private void disarm(AlarmMember orphaned) {
+  private void disarmOrphanedAlarm(AlarmMember orphaned) {
     LOG.atInfo()
         .addKeyValue("member", MemberId.format(orphaned.getMemberID()))
         .log("disarmed the NOSPACE alarm of a removed member");
@@ -297,7 +297,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   private void propose(RequestKind kind, MessageLite request) {
-    propose(member.requests().leaderCommand(kind, request));
+    propose(member.requests().encodeLeaderCommand(kind, request));
   }
 
   private void propose(Payload payload) {

@@ -20,7 +20,7 @@ sealed interface CompactionSchedule {
   /// @param revision the store's current revision
   /// @param mayCompact whether this member may compact
   /// @return the revision to compact, if any
-  OptionalLong check(long nowNanos, long revision, boolean mayCompact);
+  OptionalLong pollRevisionToCompact(long nowNanos, long revision, boolean mayCompact);
 
   /// Records that the revision is compacted, whether by this member or by a client.
   void onCompacted(long revision, long nowNanos);
@@ -67,7 +67,7 @@ sealed interface CompactionSchedule {
     }
 
     @Override
-    public OptionalLong check(long nowNanos, long revision, boolean mayCompact) {
+    public OptionalLong pollRevisionToCompact(long nowNanos, long revision, boolean mayCompact) {
       long oldest = revisions.getFirst();
       boolean due = mayCompact && nowNanos - lastNanos >= pauseNanos && oldest != lastRevision;
       if (due) {
@@ -104,7 +104,7 @@ sealed interface CompactionSchedule {
     }
 
     @Override
-    public OptionalLong check(long nowNanos, long revision, boolean mayCompact) {
+    public OptionalLong pollRevisionToCompact(long nowNanos, long revision, boolean mayCompact) {
       long old = revision - kept;
       return mayCompact && old > 0 && old != lastRevision
           ? OptionalLong.of(old)

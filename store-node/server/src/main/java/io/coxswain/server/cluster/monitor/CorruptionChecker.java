@@ -102,7 +102,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
             .map(id ->
                 member
                     .peers()
-                    .hash(id, ours.hashRevision(), took)
+                    .requestHash(id, ours.hashRevision(), took)
                     .handle((hash, failure) -> {
                       if (failure == null) {
                         hashesByMember.put(id, hash);

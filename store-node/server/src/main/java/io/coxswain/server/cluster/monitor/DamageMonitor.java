@@ -112,9 +112,9 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
     }
     RaftStatus status = probed.status().get();
     long intactVoters = status.conf().voters().stream().filter(probed.intact()::contains).count();
-    boolean dispensable = intactVoters >= Quorum.of(Math.max(1, status.conf().voters().size()));
+    boolean dispensable = intactVoters >= Quorum.sizeFor(Math.max(1, status.conf().voters().size()));
     if (status.leader() == status.id()) {
-      successor(status, probed.intact(), dispensable).ifPresent(member.transferTo()::accept);
+      chooseSuccessor(status, probed.intact(), dispensable).ifPresent(member.transferTo()::accept);
     } else if (dispensable && status.leader() != MemberId.NONE) {
       throw StateFaults.damaged(damage.get());
     }
@@ -123,7 +123,7 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   /// Chooses an intact voter as the next leader. A lagging voter is excluded, because the transfer
   /// would block writes. A voter that is ranked last, such as a tie-breaker, would transfer
   /// leadership back unless a third voter can take it.
-  private static Optional<Long> successor(
+  private static Optional<Long> chooseSuccessor(
       RaftStatus status, Set<Long> intact, boolean dispensable) {
     return status.progress().entrySet().stream()
         .filter(peer -> intact.contains(peer.getKey()))

@@ -215,7 +215,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private void check() {
     checkRequested.set(false);
     writtenBytes.set(0);
-    marker.retry();
+    marker.retrySave();
     growth.sample(clock.nanoTime(), member.files().storedBytes());
     try {
       diskBytes = disk.capacityBytes();
@@ -223,7 +223,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
       disk.setTargetBytes(margin.reserveBytes);
       long requiredFree = reclaim.requiredFreeBytes(margin);
       updateLowSpace(disk.freeBytes(), requiredFree);
-      reclaim.check(freeBytes, margin);
+      reclaim.reclaimIfNeeded(freeBytes, margin);
       if (low) {
         raiseAlarm();
       } else {

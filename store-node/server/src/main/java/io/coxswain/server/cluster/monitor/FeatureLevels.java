@@ -82,7 +82,7 @@ public final class FeatureLevels {
   }
 
   /// Builds the response to another member's request for the supported level. Thread-safe.
-  public FeatureSupport support() {
+  public FeatureSupport localFeatureSupport() {
     return FeatureSupport.newBuilder()
         .setLevel(FeatureLevel.HIGHEST.number())
         .setDataFormat(formatLevel.format())
@@ -93,7 +93,7 @@ public final class FeatureLevels {
   public CompletableFuture<FeatureLevel> raise(FeatureLevel wanted) {
     return member
         .requests()
-        .linearizable()
+        .awaitReadIndex()
         .thenCompose(_ ->
             currentLevel().isBelow(wanted)
                 ? queryOtherMembers().thenCompose(responses -> propose(wanted, responses))
@@ -102,12 +102,12 @@ public final class FeatureLevels {
 
   /// Raises the data format to the cluster's level or, on the leader of a new cluster, the level to
   /// the data format. The monitor lane calls this periodically.
-  void maintain(boolean isLeader) {
+  void reconcileLevelAndFormat(boolean isLeader) {
     FeatureLevel level = currentLevel();
     if (formatLevel.isBelow(level)) {
       writeFormat(level);
     } else if (isLeader && level.isBelow(formatLevel) && !raisingOrNotNew) {
-      raiseNewCluster();
+      raiseLevelOfNewCluster();
     }
   }
 
@@ -127,7 +127,7 @@ public final class FeatureLevels {
 
   /// Raises a new cluster to the level of its members' oldest data format. No rollback is lost by
   /// this, because older releases cannot use any of these directories anyway.
-  private void raiseNewCluster() {
+  private void raiseLevelOfNewCluster() {
     raisingOrNotNew = true;
     var _ =
         queryOtherMembers()

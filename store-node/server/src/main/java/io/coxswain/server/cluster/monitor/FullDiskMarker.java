@@ -32,7 +32,7 @@ final class FullDiskMarker {
   }
 
   /// Tries again to create the file, if that has failed. Some file systems need free space even for an empty file.
-  void retry() {
+  void retrySave() {
     if (unsaved) {
       save();
     }

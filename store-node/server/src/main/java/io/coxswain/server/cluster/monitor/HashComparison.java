@@ -29,25 +29,25 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
   /// Whether every member responded and all hashes are comparable.
   boolean isComplete() {
     return hashes.size() == memberCount
-        && hashes.values().stream().map(HashComparison::scope).distinct().count() == 1;
+        && hashes.values().stream().map(HashComparison::revisionRangeOf).distinct().count() == 1;
   }
 
   /// Members whose data is wrong, or [#WHOLE_CLUSTER]; empty if none is known to differ.
   Set<Long> corruptMembers() {
     Set<Long> corrupt = new TreeSet<>();
     hashes.values().stream()
-        .map(HashComparison::scope)
+        .map(HashComparison::revisionRangeOf)
         .distinct()
         .forEach(scope -> corrupt.addAll(corruptMembers(scope)));
     return corrupt;
   }
 
   /// Whether another member's comparable hash differs from that of the given member.
-  boolean differs(long memberId) {
+  boolean differsFromAnyPeer(long memberId) {
     HashAnswer own = hashes.get(memberId);
     return own != null
         && hashes.values().stream()
-            .anyMatch(other -> scope(other).equals(scope(own)) && other.hash() != own.hash());
+            .anyMatch(other -> revisionRangeOf(other).equals(revisionRangeOf(own)) && other.hash() != own.hash());
   }
 
   /// Each member's hash, with IDs and hashes as etcdctl prints them.
@@ -67,7 +67,7 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
   private Set<Long> corruptMembers(Scope scope) {
     Map<Integer, List<Long>> byHash =
         hashes.entrySet().stream()
-            .filter(answer -> scope(answer.getValue()).equals(scope))
+            .filter(answer -> revisionRangeOf(answer.getValue()).equals(scope))
             .collect(
                 Collectors.groupingBy(
                     answer -> answer.getValue().hash(),
@@ -76,7 +76,7 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
     if (byHash.size() <= 1) {
       return Set.of();
     }
-    int quorum = Quorum.of(memberCount);
+    int quorum = Quorum.sizeFor(memberCount);
     boolean majorityAgrees = byHash.values().stream().anyMatch(same -> same.size() >= quorum);
     return majorityAgrees
         ? byHash.values().stream()
@@ -86,7 +86,7 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
         : Set.of(WHOLE_CLUSTER);
   }
 
-  private static Scope scope(HashAnswer answer) {
+  private static Scope revisionRangeOf(HashAnswer answer) {
     return new Scope(answer.hashRevision(), answer.compactRevision());
   }
 

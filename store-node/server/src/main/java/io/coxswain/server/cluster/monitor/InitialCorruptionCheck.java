@@ -21,12 +21,12 @@ public final class InitialCorruptionCheck {
   /// Waits for the hash comparison. If it fails or times out, only a warning is logged.
   ///
   /// @throws StoreFault `STATE_DIFFERS` if this member's hash differs from another member's
-  public static void require(
+  public static void requireMatchingHashes(
       long memberId, CompletableFuture<HashComparison> compared, Duration timeout)
       throws InterruptedException {
     try {
       HashComparison comparison = compared.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-      if (comparison.differs(memberId)) {
+      if (comparison.differsFromAnyPeer(memberId)) {
         throw new StoreFault(
             FaultCode.STATE_DIFFERS,
             "This member refuses to serve clients",

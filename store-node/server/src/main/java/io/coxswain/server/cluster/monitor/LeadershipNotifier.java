@@ -41,7 +41,7 @@ public final class LeadershipNotifier {
   /// Called when the term or the leader changes.
   public synchronized void onLeaderOrTermChange(ConsensusView view) {
     if (view.leader() != MemberId.NONE) {
-      terms.onLeader(view.term(), clock.nanoTime());
+      terms.onLeaderElected(view.term(), clock.nanoTime());
     }
     leadingTerm = view.role() == RoleKind.LEADER ? view.term() : 0;
     if (actingTerm != 0 && actingTerm != leadingTerm) {
@@ -65,7 +65,7 @@ public final class LeadershipNotifier {
       leasingTerm = actingTerm;
       lessor.offerUrgent(
           new Lessor.Event.Led(
-              actingTerm, applied.timing().current().electionNanos(), terms.recentNanos()));
+              actingTerm, applied.timing().current().electionNanos(), terms.longestRecentTermNanos()));
     }
   }
 }

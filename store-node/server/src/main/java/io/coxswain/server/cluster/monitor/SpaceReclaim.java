@@ -57,7 +57,7 @@ final class SpaceReclaim {
   /// Updates the space limit for file compactions, and schedules a flush or a rewrite if needed.
   ///
   /// @param freeBytes the free disk space
-  void check(long freeBytes, Margin margin) throws IOException {
+  void reclaimIfNeeded(long freeBytes, Margin margin) throws IOException {
     long unflushed = files.unflushedBytes();
     long room = Math.max(0, freeBytes - unflushed - margin.reserveBytes());
     files.allowCompactions(room);

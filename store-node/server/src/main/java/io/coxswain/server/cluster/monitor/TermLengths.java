@@ -11,7 +11,7 @@ final class TermLengths {
   private long beforeLastNanos = UNKNOWN;
 
   /// Records that `newTerm` has a leader, which ends the previous term.
-  void onLeader(long newTerm, long nowNanos) {
+  void onLeaderElected(long newTerm, long nowNanos) {
     if (newTerm > term) {
       beforeLastNanos = lastNanos;
       lastNanos = term == 0 ? UNKNOWN : nowNanos - beganNanos;
@@ -22,7 +22,7 @@ final class TermLengths {
 
   /// The longer of the previous two terms, so that one short term does not count as instability. It
   /// is `Long.MAX_VALUE` until both are known.
-  long recentNanos() {
+  long longestRecentTermNanos() {
     return Math.max(lastNanos, beforeLastNanos);
   }
 }

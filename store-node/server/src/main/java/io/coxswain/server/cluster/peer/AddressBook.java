@@ -46,7 +46,7 @@ public final class AddressBook {
     }
     try {
       List<URI> addresses = route.getPeerUrlsList().stream().map(URI::create).toList();
-      boolean known = addresses.equals(others().get(id));
+      boolean known = addresses.equals(peerAddresses().get(id));
       callers.put(id, new Caller(route.getMembershipIndex(), addresses));
       return !known;
     } catch (IllegalArgumentException _) {
@@ -55,7 +55,7 @@ public final class AddressBook {
   }
 
   /// The addresses of all other members, by member ID.
-  public synchronized Map<Long, List<URI>> others() {
+  public synchronized Map<Long, List<URI>> peerAddresses() {
     Map<Long, List<URI>> others = new HashMap<>(members);
     callers.forEach((id, caller) -> others.put(id, caller.addresses));
     others.remove(self.memberId());

@@ -12,17 +12,17 @@ final class CallerAddresses {
 
   private record Call(IncomingStream stream, InetAddress address) {}
 
-  void opened(long member, IncomingStream stream, InetAddress address) {
+  void onStreamOpened(long member, IncomingStream stream, InetAddress address) {
     calls.put(member, new Call(stream, address));
   }
 
   /// Removes the address only if it belongs to `stream`, because a restarted member's old stream
   /// can end after its new one has opened.
-  void ended(long member, IncomingStream stream) {
+  void onStreamEnded(long member, IncomingStream stream) {
     calls.computeIfPresent(member, (_, call) -> call.stream.equals(stream) ? null : call);
   }
 
-  Optional<InetAddress> of(long member) {
+  Optional<InetAddress> addressOf(long member) {
     return Optional.ofNullable(calls.get(member)).map(Call::address);
   }
 }

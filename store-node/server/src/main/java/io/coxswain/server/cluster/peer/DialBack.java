@@ -48,8 +48,8 @@ final class DialBack {
   private void dialNow() {
     scheduled = null;
     Optional<InetAddress> address = caller.get();
-    if (connection == null || !connection.pinnedTo().equals(address)) {
-      abandon();
+    if (connection == null || !connection.pinnedAddress().equals(address)) {
+      closeConnection();
       connection = address.map(dial).orElse(null);
     }
   }
@@ -59,19 +59,19 @@ final class DialBack {
   }
 
   /// Transfers ownership of the connection to the link.
-  void release() {
+  void detachConnection() {
     connection = null;
   }
 
   /// Closes the connection if it has received nothing for longer than `silence`.
-  void expire(long nowNanos, Duration silence) {
+  void closeIfSilent(long nowNanos, Duration silence) {
     if (connection != null && connection.silentNanos(nowNanos, true) > silence.toNanos()) {
-      abandon();
+      closeConnection();
     }
   }
 
   /// Closes the connection, but does not cancel a scheduled dial.
-  void abandon() {
+  void closeConnection() {
     LinkConnection last = connection;
     connection = null;
     if (last != null) {
@@ -84,6 +84,6 @@ final class DialBack {
       scheduled.cancel(false);
       scheduled = null;
     }
-    abandon();
+    closeConnection();
   }
 }

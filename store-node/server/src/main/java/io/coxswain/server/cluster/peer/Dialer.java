@@ -55,25 +55,25 @@ final class Dialer {
 
   /// @param pinned supplies an IP address to use instead of DNS; queried before each lookup
   /// @param group runs the channel's connection and calls
-  ManagedChannel channel(
+  ManagedChannel newChannel(
       URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
-    return channel(address, pinned, group, _ -> {});
+    return newChannel(address, pinned, group, _ -> {});
   }
 
   /// @param sockets receives each TCP socket that the channel creates
-  ManagedChannel channel(
+  ManagedChannel newChannel(
       URI address,
       Supplier<Optional<InetAddress>> pinned,
       EventLoopGroup group,
       Consumer<Channel> sockets) {
     return channels.add(
-        configureTls(builder(address, sockets), address)
+        configureTls(newChannelBuilder(address, sockets), address)
             .setNameResolverArg(PeerNames.PINNED, pinned)
             .eventLoopGroup(group)
             .directExecutor()
             .withOption(
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                Math.toIntExact(settings.deadlines().connect().toMillis()))
+                Math.toIntExact(settings.deadlines().connectTimeout().toMillis()))
             .maxInboundMessageSize(settings.messageBytesMax())
             .proxyDetector(_ -> null)
             .disableRetry()
@@ -95,7 +95,7 @@ final class Dialer {
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(
             ChannelOption.CONNECT_TIMEOUT_MILLIS,
-            Math.toIntExact(settings.deadlines().connect().toMillis()))
+            Math.toIntExact(settings.deadlines().connectTimeout().toMillis()))
         .handler(
             new ChannelInitializer<Channel>() {
               @Override
@@ -120,7 +120,7 @@ final class Dialer {
 
   /// Creates a channel builder for a TCP or unix socket URL. For a unix socket, the server's
   /// certificate must name the URL's host, or `localhost` if the URL has only a path.
-  private static NettyChannelBuilder builder(URI address, Consumer<Channel> sockets) {
+  private static NettyChannelBuilder newChannelBuilder(URI address, Consumer<Channel> sockets) {
     Optional<String> file = Endpoint.socketFile(address);
     if (file.isEmpty()) {
       ChannelFactory<Channel> tcp =

@@ -33,7 +33,7 @@ final class FrameDetector extends ByteToMessageDecoder {
 
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    service.reads().observe(context.channel());
+    service.socketReads().observe(context.channel());
     for (Purpose purpose : Purpose.values()) {
       if (in.getByte(in.readerIndex()) == Frames.preface(purpose)) {
         in.skipBytes(1);
@@ -47,8 +47,8 @@ final class FrameDetector extends ByteToMessageDecoder {
   }
 
   private void acceptFrames(ChannelHandlerContext context, Purpose purpose) {
-    EventLoop loop = member.group(purpose).next();
-    readBarrier.include(loop);
+    EventLoop loop = member.eventLoopsFor(purpose).next();
+    readBarrier.addLoop(loop);
     grpc.detach();
     context.pipeline().removeLast(); // Removes gRPC's write buffer.
     context

@@ -37,7 +37,7 @@ final class FrameStream implements OutgoingStream {
             .connect(
                 address,
                 remote,
-                context.group(purpose),
+                context.eventLoopsFor(purpose),
                 new Frames(context.settings().messageBytesMax()),
                 new Responses(listener));
     Channel channel = connecting.channel();
@@ -49,12 +49,12 @@ final class FrameStream implements OutgoingStream {
             write(first);
             flush();
           } else {
-            listener.onEnd(unavailable(connected.cause()));
+            listener.onEnd(unavailableStatus(connected.cause()));
           }
         });
   }
 
-  private static Status unavailable(Throwable cause) {
+  private static Status unavailableStatus(Throwable cause) {
     return Status.UNAVAILABLE.withDescription(cause.toString()).withCause(cause);
   }
 
@@ -85,7 +85,7 @@ final class FrameStream implements OutgoingStream {
   /// Asks the receiver to close the connection. Closing it here could cause a TCP reset and lose
   /// unread data.
   @Override
-  public void finish() {
+  public void closeGracefully() {
     if (socket != null) {
       Frames.writeEnd(socket);
       flush();
@@ -123,7 +123,7 @@ final class FrameStream implements OutgoingStream {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      context.executor().execute(() -> listener.onEnd(unavailable(failure)));
+      context.executor().execute(() -> listener.onEnd(unavailableStatus(failure)));
       var _ = context.close();
     }
 

@@ -33,13 +33,13 @@ final class FrameUpgrade {
     if (attempt != null) {
       if (attempt.silentNanos(nowNanos, true)
           > context.settings().deadlines().redialTimeout().toNanos()) {
-        failed(Status.UNAVAILABLE.withDescription("it does not respond"));
+        onFailure(Status.UNAVAILABLE.withDescription("it does not respond"));
       }
     } else if (pause.isPositive()) {
       pause = pause.minus(context.settings().probeInterval());
     } else {
       current
-          .withFrames()
+          .newFrameConnection()
           .ifPresent(next -> {
             attempt = next;
             next.open(context.addresses().handshakeRoute(peer));
@@ -52,13 +52,13 @@ final class FrameUpgrade {
   }
 
   /// Ends the attempt after the link has switched to the new connection.
-  void succeeded() {
+  void onSuccess() {
     attempt = null;
     failures = 0;
   }
 
-  void failed(Status why) {
-    abandon();
+  void onFailure(Status why) {
+    cancelAttempt();
     pause = backoff.after(++failures);
     context
         .log()
@@ -68,7 +68,7 @@ final class FrameUpgrade {
             Map.of("reason", String.valueOf(why.getDescription())));
   }
 
-  void abandon() {
+  void cancelAttempt() {
     LinkConnection abandoned = attempt;
     attempt = null;
     if (abandoned != null) {

@@ -66,14 +66,14 @@ final class Frames extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     if (length < 0 || ~length != in.getInt(in.readerIndex() + Integer.BYTES)) {
-      end(in);
+      discardFurtherInput(in);
       out.add(EnvelopeCodec.DAMAGED);
     } else if (length > bytesMax) {
-      end(in);
+      discardFurtherInput(in);
       throw new TooLongFrameException(
           "a peer message of %d bytes exceeds the limit of %d bytes".formatted(length, bytesMax));
     } else if (length == 0) {
-      end(in);
+      discardFurtherInput(in);
       var _ = context.close();
     } else if (in.readableBytes() - HEADER_BYTES >= length) {
       byte[] body = new byte[length];
@@ -83,7 +83,7 @@ final class Frames extends ByteToMessageDecoder {
     }
   }
 
-  private void end(ByteBuf in) {
+  private void discardFurtherInput(ByteBuf in) {
     ended = true;
     in.skipBytes(in.readableBytes());
   }

@@ -27,7 +27,7 @@ final class GrpcStream implements OutgoingStream {
     this.channel =
         context
             .dialer()
-            .channel(address, () -> pinnedTo, context.group(purpose), made -> socket = made);
+            .newChannel(address, () -> pinnedTo, context.eventLoopsFor(purpose), made -> socket = made);
   }
 
   @Override
@@ -64,7 +64,7 @@ final class GrpcStream implements OutgoingStream {
   public void flush() {}
 
   @Override
-  public void finish() {
+  public void closeGracefully() {
     if (stream != null) {
       stream.onCompleted();
     }

@@ -88,12 +88,12 @@ final class IncomingStream implements StreamObserver<Envelope> {
       reject(refusal.get());
       return;
     }
-    observer.received(peer, envelope.getSerializedSize());
+    observer.onReceived(peer, envelope.getSerializedSize());
     if (purpose == Purpose.CONTROL && !envelope.getCallerAddress().isEmpty()) {
       origin
           .addressBehindSidecar(envelope.getCallerAddress().toByteArray())
           .ifPresent(address -> {
-            service.callers().opened(peer, this, address);
+            service.callerAddresses().onStreamOpened(peer, this, address);
             service.onHandshake(route);
           });
     }
@@ -104,14 +104,14 @@ final class IncomingStream implements StreamObserver<Envelope> {
       service.meter(peer).ifPresent(meter -> recordLiveness(meter.reception(), envelope));
     }
     if (envelope.hasProbe()) {
-      echo(envelope.getProbe(), arrivedNanos);
+      echoProbe(envelope.getProbe(), arrivedNanos);
     }
   }
 
   /// Records the peer's activity for health checks. It subscribes to socket reads on every call,
   /// because this member's own link to the peer may be created after this stream.
   private void recordLiveness(Reception reception, Envelope envelope) {
-    service.reads().subscribe(origin, () -> reception.recordArrival(purpose));
+    service.socketReads().subscribe(origin, () -> reception.recordArrival(purpose));
     reception.recordArrival(purpose);
     if (purpose == Purpose.CONTROL && envelope.hasProbe()) {
       reception.setAppliedIndex(envelope.getProbe().getAppliedIndex());
@@ -121,11 +121,11 @@ final class IncomingStream implements StreamObserver<Envelope> {
     }
   }
 
-  private void echo(Probe probe, long arrivedNanos) {
+  private void echoProbe(Probe probe, long arrivedNanos) {
     Optional<LinkMeter> meter = service.meter(peer);
     meter.ifPresent(known -> {
       known.recordProbe(arrivedNanos, probe.getSettling());
-      service.progress().recordApplied(peer, route.getBootId(), probe.getAppliedIndex());
+      service.peerProgress().recordApplied(peer, route.getBootId(), probe.getAppliedIndex());
     });
     // Skip an echo that would be queued, because it would measure the queue and not the network.
     if (replies.isReady()) {
@@ -141,7 +141,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   }
 
   private boolean handshake(Envelope first) {
-    Optional<Status> refusal = service.check(first.getRoute());
+    Optional<Status> refusal = service.checkRoute(first.getRoute());
     if (refusal.isPresent()) {
       reject(refusal.get());
       return false;
@@ -153,10 +153,10 @@ final class IncomingStream implements StreamObserver<Envelope> {
             .setRoute(
                 self.routeTo(peer).toBuilder()
                     .setCallerPort(origin.port())
-                    .setCallerProgress(service.progress().of(peer)))
+                    .setCallerProgress(service.peerProgress().progressOf(peer)))
             .build());
     if (purpose == Purpose.CONTROL) {
-      origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
+      origin.address().ifPresent(address -> service.callerAddresses().onStreamOpened(peer, this, address));
     }
     service.onHandshake(route);
     return true;
@@ -164,7 +164,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   void end() {
     ended = true;
-    service.callers().ended(peer, this);
+    service.callerAddresses().onStreamEnded(peer, this);
   }
 
   private void reject(Status why) {
@@ -187,7 +187,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   }
 
   void reportDropped(Throwable why) {
-    observer.unreadable(peer);
+    observer.onInvalidMessage(peer);
     log.warn("dropped a peer message", peer, Map.of("reason", String.valueOf(why.getMessage())));
   }
 

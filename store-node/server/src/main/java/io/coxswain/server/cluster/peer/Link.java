@@ -68,7 +68,7 @@ final class Link {
     void onDown();
 
     /// The peer process that this link was connected to has exited.
-    void onGone();
+    void onPeerExited();
 
     /// Called when the peer reports that this member was removed from the cluster.
     void onRemoved();
@@ -78,7 +78,7 @@ final class Link {
     this.peer = peer;
     this.purpose = purpose;
     this.context = context;
-    this.loop = context.group(purpose).next();
+    this.loop = context.eventLoopsFor(purpose).next();
     this.listener = listener;
     this.meter = meter;
     this.queue =
@@ -86,12 +86,12 @@ final class Link {
     this.backoff =
         new RedialDelay(
             context.settings().redialMin(), context.settings().redialMax(), context.randomness());
-    this.dialBack = new DialBack(loop, this::callerAddress, this::dialCaller);
+    this.dialBack = new DialBack(loop, this::callerAddress, this::dialCallerAddress);
     this.upgrade = new FrameUpgrade(peer, context);
   }
 
   /// The link's IP address, if [DialBack] found it. It replaces the host of the member's first URL.
-  Optional<InetAddress> pinnedTo() {
+  Optional<InetAddress> pinnedAddress() {
     return pinnedTo;
   }
 
@@ -105,10 +105,10 @@ final class Link {
   }
 
   private Optional<InetAddress> callerAddress() {
-    return context.callers().of(peer).filter(_ -> Dialer.needsLookup(addresses.getFirst()));
+    return context.callers().addressOf(peer).filter(_ -> Dialer.needsLookup(addresses.getFirst()));
   }
 
-  private LinkConnection dialCaller(InetAddress caller) {
+  private LinkConnection dialCallerAddress(InetAddress caller) {
     LinkConnection next =
         new LinkConnection(this, context, purpose, addresses.getFirst(), Optional.of(caller));
     next.open(context.addresses().handshakeRoute(peer));
@@ -117,11 +117,11 @@ final class Link {
 
   /// Switches to the dial-back connection, which responded before the dial by name.
   private void adoptDialBack(LinkConnection next, Route route) {
-    if (!isPeer(route)) {
-      dialBack.abandon();
+    if (!isExpectedPeer(route)) {
+      dialBack.closeConnection();
       return;
     }
-    dialBack.release();
+    dialBack.detachConnection();
     LinkConnection byName = connection;
     connection = next;
     if (byName != null) {
@@ -144,7 +144,7 @@ final class Link {
       } else if (!keep && up) {
         dialSuccessor();
       } else if (!keep) {
-        dialBack.abandon();
+        dialBack.closeConnection();
         onBroken(connection, Status.CANCELLED.withDescription("its addresses have changed"));
       }
     });
@@ -153,7 +153,7 @@ final class Link {
   /// Queues a message. Drops it and returns false if the link is down or its queue is full.
   boolean send(Message message) {
     if (!up || !queue.offer(message)) {
-      meter.sendFailed(1);
+      meter.recordDropped(1);
       return false;
     }
     if (drainScheduled.compareAndSet(false, true)) {
@@ -208,7 +208,7 @@ final class Link {
 
   /// Dials a new address while the old connection stays in use, so that no queued message is lost.
   private void dialSuccessor() {
-    upgrade.abandon();
+    upgrade.cancelAttempt();
     LinkConnection before = successor;
     if (before != null) {
       before.close();
@@ -240,30 +240,30 @@ final class Link {
       return;
     }
     successor = null;
-    replace(before, next, route);
+    replaceConnection(before, next, route);
   }
 
   private void upgradeTo(LinkConnection next, Route route) {
-    if (connection != null && isPeer(route) && route.getBootId() == bootId) {
-      upgrade.succeeded();
-      replace(connection, next, route);
+    if (connection != null && isExpectedPeer(route) && route.getBootId() == bootId) {
+      upgrade.onSuccess();
+      replaceConnection(connection, next, route);
     } else {
-      upgrade.failed(Status.UNAVAILABLE.withDescription("another process responds at its address"));
+      upgrade.onFailure(Status.UNAVAILABLE.withDescription("another process responds at its address"));
     }
   }
 
-  private void replace(LinkConnection before, LinkConnection next, Route route) {
+  private void replaceConnection(LinkConnection before, LinkConnection next, Route route) {
     connection = next;
     next.onHandshake(route, context.clock().nanoTime());
-    pinnedTo = next.pinnedTo();
+    pinnedTo = next.pinnedAddress();
     closeGracefully(before);
     drain();
   }
 
   /// Closes a connection gracefully, or by force after the linger timeout.
   private void closeGracefully(LinkConnection last) {
-    last.finish();
-    long linger = context.settings().deadlines().linger(peer).toNanos();
+    last.closeGracefully();
+    long linger = context.settings().deadlines().lingerTimeout(peer).toNanos();
     var _ = loop.schedule(last::close, linger, TimeUnit.NANOSECONDS);
   }
 
@@ -299,7 +299,7 @@ final class Link {
   /// Probes an idle connection, and closes one that does not respond.
   private void tick() {
     long now = context.clock().nanoTime();
-    dialBack.expire(now, context.settings().deadlines().redialTimeout());
+    dialBack.closeIfSilent(now, context.settings().deadlines().redialTimeout());
     LinkConnection current = connection;
     if (closed || current == null) {
       return;
@@ -350,7 +350,7 @@ final class Link {
     if (envelope.hasProbe()) {
       long roundTrip = from.onEcho(envelope.getProbe(), now);
       if (purpose == Purpose.CONTROL) {
-        if (meter.isLate(roundTrip)) {
+        if (meter.isEchoLate(roundTrip)) {
           from.reportTcpInfoAfterLateEcho(meter, now);
         }
         meter.recordEcho(now, roundTrip, envelope.getProbe().getSettling());
@@ -358,7 +358,7 @@ final class Link {
     }
   }
 
-  void onDamage(LinkConnection from) {
+  void onChecksumFailure(LinkConnection from) {
     meter.recordChecksumFailure(context.clock().nanoTime());
     onEnd(from, Checksums.DAMAGED);
   }
@@ -369,21 +369,21 @@ final class Link {
         logFailure(from.address(), status);
         var _ = loop.schedule(this::dialSuccessor, backoff.nextDelayNanos(), TimeUnit.NANOSECONDS);
       } else if (dialBack.owns(from)) {
-        dialBack.abandon();
+        dialBack.closeConnection();
       } else if (upgrade.owns(from)) {
-        upgrade.failed(status);
+        upgrade.onFailure(status);
       } else {
         onBroken(from, status);
       }
     });
   }
 
-  private boolean isPeer(Route route) {
+  private boolean isExpectedPeer(Route route) {
     return route.getFromId() == peer && route.getClusterId() == context.self().clusterId();
   }
 
   private void completeHandshake(LinkConnection from, Route route, long now) {
-    if (!isPeer(route)) {
+    if (!isExpectedPeer(route)) {
       onBroken(
           from,
           Refusal.of(
@@ -392,31 +392,31 @@ final class Link {
                       MemberId.format(route.getFromId()), Long.toHexString(route.getClusterId()))));
       return;
     }
-    Optional<Status> conflict = context.self().levelConflict(route);
+    Optional<Status> conflict = context.self().checkFeatureLevels(route);
     if (conflict.isPresent()) {
       onBroken(from, conflict.get());
       return;
     }
     context.handler().onOwnProgressReported(peer, route.getCallerProgress());
     if (bootId != 0 && bootId != route.getBootId()) {
-      listener.onGone();
+      listener.onPeerExited();
     }
     bootId = route.getBootId();
     from.onHandshake(route, now);
     dialBack.stop();
-    pinnedTo = from.pinnedTo();
+    pinnedTo = from.pinnedAddress();
     backoff.reset();
     queue.clear();
     wasUp = true;
     up = true;
     if (purpose == Purpose.CONTROL) {
       meter.markUp(now, bootId);
-      from.hiddenAddress()
+      from.localAddressIfProxied()
           .map(own -> Envelope.newBuilder().setCallerAddress(ByteString.copyFrom(own.getAddress())))
           .ifPresent(address -> send(from, address, false));
     }
     Map<String, Object> fields = new HashMap<>(Map.of("stream", purpose));
-    from.pinnedTo().ifPresent(caller -> fields.put("address", caller.getHostAddress()));
+    from.pinnedAddress().ifPresent(caller -> fields.put("address", caller.getHostAddress()));
     context.log().info("connected to a member", peer, fields);
     listener.onUp();
   }
@@ -433,10 +433,10 @@ final class Link {
     wasUp = false;
     markDown();
     boolean refused = Dialer.isConnectionRefused(status.asException());
-    meter.reception().setRefusing(refused);
+    meter.reception().setConnectionRefused(refused);
     if (!first && refused && bootId != 0) {
       bootId = 0;
-      listener.onGone();
+      listener.onPeerExited();
     }
     if (Refusal.isRemoved(status)) {
       listener.onRemoved();
@@ -449,13 +449,13 @@ final class Link {
   }
 
   private void markDown() {
-    upgrade.abandon();
+    upgrade.cancelAttempt();
     if (up) {
       up = false;
       pinnedTo = Optional.empty();
       int lost = queue.clear();
       if (lost > 0) {
-        meter.sendFailed(lost);
+        meter.recordDropped(lost);
       }
       if (purpose == Purpose.CONTROL) {
         meter.markDown();

@@ -91,7 +91,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     return address;
   }
 
-  Optional<InetAddress> pinnedTo() {
+  Optional<InetAddress> pinnedAddress() {
     return pinnedTo;
   }
 
@@ -101,7 +101,7 @@ final class LinkConnection implements OutgoingStream.Listener {
 
   /// Creates a plain-frame connection to the same socket address, if this connection can be
   /// upgraded. One through a proxy cannot, because the proxy may understand only HTTP/2.
-  Optional<LinkConnection> withFrames() {
+  Optional<LinkConnection> newFrameConnection() {
     Channel socket = stream.socket();
     boolean allowed =
         stream instanceof GrpcStream
@@ -165,10 +165,10 @@ final class LinkConnection implements OutgoingStream.Listener {
     TcpInfo before = lastTcpInfo;
     lastTcpInfo = TcpInfo.of(stream.socket()).orElse(before);
     if (before.backsOff() || lastTcpInfo.backsOff()) {
-      losses.skip(lastTcpInfo);
+      losses.ignorePastRetransmissions(lastTcpInfo);
       return;
     }
-    meter.recordRetransmissions(nowNanos, losses.confirm(lastTcpInfo, nowNanos));
+    meter.recordRetransmissions(nowNanos, losses.confirmLosses(lastTcpInfo, nowNanos));
     meter.recordTcpInfo(nowNanos, lastTcpInfo, direct);
   }
 
@@ -204,7 +204,7 @@ final class LinkConnection implements OutgoingStream.Listener {
   }
 
   /// This socket's local IP address if a proxy hides it from the peer, and otherwise empty.
-  Optional<InetAddress> hiddenAddress() {
+  Optional<InetAddress> localAddressIfProxied() {
     Channel socket = stream.socket();
     return !direct && socket != null && socket.localAddress() instanceof InetSocketAddress own
         ? Optional.of(own.getAddress())
@@ -219,7 +219,7 @@ final class LinkConnection implements OutgoingStream.Listener {
       Duration allowed =
           socket != null && socket.isActive()
               ? Deadlines.FIRST_RESPONSE
-              : context.settings().deadlines().connect();
+              : context.settings().deadlines().connectTimeout();
       return nowNanos - dialledAtNanos - allowed.toNanos();
     }
     if (!unanswered.isEmpty()) {
@@ -229,8 +229,8 @@ final class LinkConnection implements OutgoingStream.Listener {
   }
 
   /// Closes the connection after the peer has received everything that was sent.
-  void finish() {
-    stream.finish();
+  void closeGracefully() {
+    stream.closeGracefully();
   }
 
   /// Closes the connection immediately and discards unsent data.
@@ -248,7 +248,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     if (!EnvelopeCodec.isDamaged(envelope)) {
       link.onEnvelope(this, envelope);
     } else {
-      link.onDamage(this);
+      link.onChecksumFailure(this);
     }
   }
 

@@ -18,10 +18,10 @@ record LinkContext(
     Randomness randomness,
     RateLimitedLog log) {
 
-  EventLoopGroup group(Purpose purpose) {
+  EventLoopGroup eventLoopsFor(Purpose purpose) {
     return switch (purpose) {
-      case CONTROL -> loops.control();
-      case APPEND -> loops.append();
+      case CONTROL -> loops.controlLoop();
+      case APPEND -> loops.appendLoop();
     };
   }
 }

@@ -49,23 +49,23 @@ public final class LinkMeter {
       roundTrips.setWarmUpEnd(nowNanos + warmUp.toNanos());
     }
     bootId = boot;
-    reception.setRefusing(false);
+    reception.setConnectionRefused(false);
     connections.incrementAndGet();
     upSinceNanos = OptionalLong.of(nowNanos);
   }
 
   public void markDown() {
     upSinceNanos = OptionalLong.empty();
-    observer.disconnected(peer);
+    observer.onDisconnected(peer);
   }
 
   void recordSent(int bytes) {
-    observer.sent(peer, bytes);
+    observer.onSent(peer, bytes);
   }
 
   /// Counts messages dropped because the link was down, was full, or broke while they were queued.
-  void sendFailed(int messages) {
-    observer.dropped(peer, messages);
+  void recordDropped(int messages) {
+    observer.onDropped(peer, messages);
   }
 
   /// Records segments that TCP has retransmitted since the previous call.
@@ -92,8 +92,8 @@ public final class LinkMeter {
   }
 
   /// Whether an echo exceeded the baseline round-trip time by enough to warrant reading TCP_INFO.
-  public boolean isLate(long roundTripNanos) {
-    return roundTrips.isLate(roundTripNanos);
+  public boolean isEchoLate(long roundTripNanos) {
+    return roundTrips.isEchoLate(roundTripNanos);
   }
 
   /// Records a probe received on a connection that the peer opened.
@@ -107,17 +107,17 @@ public final class LinkMeter {
   /// Records a message with a wrong checksum.
   void recordChecksumFailure(long nowNanos) {
     damaged.record(nowNanos, 1);
-    observer.unreadable(peer);
+    observer.onInvalidMessage(peer);
   }
 
   /// @param peerSettling whether the other member says that it is starting or catching up
   public void recordEcho(long nowNanos, long roundTripNanos, boolean peerSettling) {
     this.peerSettling = peerSettling;
-    observer.roundTrip(peer, roundTripNanos);
+    observer.onRoundTrip(peer, roundTripNanos);
     roundTrips.recordEcho(nowNanos, roundTripNanos, settling || peerSettling);
   }
 
-  public LinkFigures figures() {
+  public LinkFigures linkStats() {
     long now = clock.nanoTime();
     Figures percentiles = roundTrips.percentiles();
     return new LinkFigures(

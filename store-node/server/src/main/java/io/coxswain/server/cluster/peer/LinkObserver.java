@@ -8,22 +8,22 @@ public interface LinkObserver {
   LinkObserver NONE =
       new LinkObserver() {
         @Override
-        public void sent(long peer, int bytes) {}
+        public void onSent(long peer, int bytes) {}
 
         @Override
-        public void received(long peer, int bytes) {}
+        public void onReceived(long peer, int bytes) {}
 
         @Override
-        public void dropped(long peer, int messages) {}
+        public void onDropped(long peer, int messages) {}
 
         @Override
-        public void roundTrip(long peer, long nanos) {}
+        public void onRoundTrip(long peer, long nanos) {}
 
         @Override
-        public void disconnected(long peer) {}
+        public void onDisconnected(long peer) {}
 
         @Override
-        public void unreadable(long peer) {}
+        public void onInvalidMessage(long peer) {}
 
         @Override
         public SnapshotObserver snapshots() {
@@ -31,20 +31,20 @@ public interface LinkObserver {
         }
       };
 
-  void sent(long peer, int bytes);
+  void onSent(long peer, int bytes);
 
-  void received(long peer, int bytes);
+  void onReceived(long peer, int bytes);
 
   /// Messages were dropped because the link was down, was full, or broke while they were queued.
-  void dropped(long peer, int messages);
+  void onDropped(long peer, int messages);
 
-  void roundTrip(long peer, long nanos);
+  void onRoundTrip(long peer, long nanos);
 
   /// The link broke or was closed.
-  void disconnected(long peer);
+  void onDisconnected(long peer);
 
   /// A corrupt or invalid message was discarded.
-  void unreadable(long peer);
+  void onInvalidMessage(long peer);
 
   /// The observer of snapshot transfers.
   SnapshotObserver snapshots();

@@ -28,13 +28,13 @@ final class LossCounter {
   }
 
   /// Excludes all retransmissions so far from the loss count.
-  void skip(TcpInfo kernel) {
+  void ignorePastRetransmissions(TcpInfo kernel) {
     suspected = kernel.retransmitted();
     counted = suspected - kernel.duplicates();
   }
 
   /// Returns the losses that were confirmed since the previous call.
-  long confirm(TcpInfo kernel, long nowNanos) {
+  long confirmLosses(TcpInfo kernel, long nowNanos) {
     if (echoedNanos - suspectedSinceNanos < 0) {
       return 0;
     }

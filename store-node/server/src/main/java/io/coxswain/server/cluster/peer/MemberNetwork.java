@@ -20,7 +20,7 @@ public interface MemberNetwork extends Network<Message>, HealthLinks, AutoClosea
   /// @param membershipIndex the index of this member list
   /// @param members at least one peer URL for each member. It includes this member, whose URLs are
   ///     advertised so that peers can respond.
-  void update(long membershipIndex, Map<Long, List<URI>> members);
+  void updateMembers(long membershipIndex, Map<Long, List<URI>> members);
 
   /// Queues a message for `message.to()`. Drops it and returns false if the member is unknown, if
   /// its link is down or full, or if the message is a snapshot, which needs [#sendSnapshot].
@@ -35,11 +35,11 @@ public interface MemberNetwork extends Network<Message>, HealthLinks, AutoClosea
 
   /// Asks the process at `address` what it has recorded about a member. This needs no link, so it
   /// works before the member list is known.
-  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration timeout);
+  CompletableFuture<RecallReply> queryMemberRecord(URI address, RecallRequest request, Duration timeout);
 
   /// Runs `done` once, on any thread, after all messages that reached this host before the call
   /// have been delivered to the [PeerHandler].
-  void afterReads(Runnable done);
+  void runAfterPendingReads(Runnable done);
 
   /// The measurements of each link, by member ID.
   Map<Long, LinkFigures> linkStats();

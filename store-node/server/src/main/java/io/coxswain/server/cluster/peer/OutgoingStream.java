@@ -36,7 +36,7 @@ interface OutgoingStream {
   void flush();
 
   /// Closes the stream after the peer has received everything that was written.
-  void finish();
+  void closeGracefully();
 
   /// Ends the stream at once.
   void close();

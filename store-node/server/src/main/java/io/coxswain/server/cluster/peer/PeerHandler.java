@@ -25,7 +25,7 @@ public interface PeerHandler {
 
   /// The peer's process has certainly exited: its port refuses connections, or a process with
   /// another boot ID responds.
-  void onGone(long peer);
+  void onPeerExited(long peer);
 
   /// A peer has rejected this member because it was permanently removed from the cluster.
   void onRemoved();
@@ -34,7 +34,7 @@ public interface PeerHandler {
   CompletableFuture<ForwardReply> onForward(ForwardRequest request);
 
   /// Returns what this member has recorded about another member.
-  CompletableFuture<RecallReply> onRecall(RecallRequest request);
+  CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request);
 
   /// Takes ownership of `directory`, which holds a complete, durable snapshot. The reply is sent
   /// when the future completes. It succeeds once the snapshot is offered to consensus, and fails

@@ -39,15 +39,15 @@ public record PeerIdentity(
 
   /// Returns a rejection if either this member or the sender of `route` does not support the
   /// other's current feature level.
-  Optional<Status> levelConflict(Route route) {
+  Optional<Status> checkFeatureLevels(Route route) {
     long theirs = FeatureLevel.numberOf(route.getSupportedFeatureLevel());
     int inForce = level.get().number();
     if (theirs < inForce) {
-      return Optional.of(Refusal.tooOld(route.getFromId(), theirs, inForce));
+      return Optional.of(Refusal.featureLevelUnsupported(route.getFromId(), theirs, inForce));
     }
     long needed = FeatureLevel.numberOf(route.getFeatureLevel());
     return FeatureLevel.HIGHEST.number() < needed
-        ? Optional.of(Refusal.tooOld(memberId, FeatureLevel.HIGHEST.number(), needed))
+        ? Optional.of(Refusal.featureLevelUnsupported(memberId, FeatureLevel.HIGHEST.number(), needed))
         : Optional.empty();
   }
 }

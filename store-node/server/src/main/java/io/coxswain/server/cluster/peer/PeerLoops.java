@@ -22,24 +22,24 @@ final class PeerLoops implements AutoCloseable {
 
   private static final long CLOSE_MILLIS_MAX = 1000;
 
-  private final EventLoopGroup control = group(1, "peer-control");
-  private final EventLoopGroup append = group(1, "peer-append");
-  private final EventLoopGroup bulk = group(1, "peer-bulk");
-  private final EventLoopGroup accepted = group(ACCEPTED_LOOPS, "peer-accepted");
+  private final EventLoopGroup control = newEventLoopGroup(1, "peer-control");
+  private final EventLoopGroup append = newEventLoopGroup(1, "peer-append");
+  private final EventLoopGroup bulk = newEventLoopGroup(1, "peer-bulk");
+  private final EventLoopGroup accepted = newEventLoopGroup(ACCEPTED_LOOPS, "peer-accepted");
 
-  EventLoopGroup control() {
+  EventLoopGroup controlLoop() {
     return control;
   }
 
-  EventLoopGroup append() {
+  EventLoopGroup appendLoop() {
     return append;
   }
 
-  EventLoopGroup bulk() {
+  EventLoopGroup bulkLoop() {
     return bulk;
   }
 
-  EventLoopGroup accepted() {
+  EventLoopGroup inboundLoops() {
     return accepted;
   }
 
@@ -52,7 +52,7 @@ final class PeerLoops implements AutoCloseable {
     closing.forEach(future -> future.awaitUninterruptibly(CLOSE_MILLIS_MAX));
   }
 
-  private static EventLoopGroup group(int loops, String name) {
+  private static EventLoopGroup newEventLoopGroup(int loops, String name) {
 
     return new MultiThreadIoEventLoopGroup(
         loops, new DefaultThreadFactory(name, true), Sockets.ioHandlers());

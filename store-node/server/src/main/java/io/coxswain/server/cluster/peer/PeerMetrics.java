@@ -26,32 +26,32 @@ public final class PeerMetrics implements LinkObserver {
   }
 
   @Override
-  public void sent(long peer, int bytes) {
+  public void onSent(long peer, int bytes) {
     metricsOf(peer).sent.add(bytes);
   }
 
   @Override
-  public void received(long peer, int bytes) {
+  public void onReceived(long peer, int bytes) {
     metricsOf(peer).received.add(bytes);
   }
 
   @Override
-  public void dropped(long peer, int messages) {
+  public void onDropped(long peer, int messages) {
     metrics.counter(PeerMetric.PEER_SENT_FAILURES, MemberId.format(peer)).add(messages);
   }
 
   @Override
-  public void roundTrip(long peer, long nanos) {
+  public void onRoundTrip(long peer, long nanos) {
     metricsOf(peer).roundTrip.accept(nanos / 1e9);
   }
 
   @Override
-  public void disconnected(long peer) {
+  public void onDisconnected(long peer) {
     disconnects.computeIfAbsent(peer, _ -> new AtomicLong()).incrementAndGet();
   }
 
   @Override
-  public void unreadable(long peer) {
+  public void onInvalidMessage(long peer) {
     metrics.counter(PeerMetric.PEER_RECEIVED_FAILURES, MemberId.format(peer)).increment();
   }
 

@@ -73,22 +73,22 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public StreamObserver<SnapshotChunk> snapshot(StreamObserver<SnapshotReply> reply) {
-    return snapshots.receive(this::check, (ServerCallStreamObserver<SnapshotReply>) reply);
+    return snapshots.receive(this::checkRoute, (ServerCallStreamObserver<SnapshotReply>) reply);
   }
 
   @Override
   public void retainedFiles(
       RetainedFilesRequest request, StreamObserver<RetainedFilesReply> reply) {
-    check(request.getRoute())
+    checkRoute(request.getRoute())
         .ifPresentOrElse(
             refusal -> reply.onError(refusal.asException()),
-            () -> respond(snapshots.retainedAfter(request.getAfter()), reply));
+            () -> respond(snapshots.listRetainedFilesAfter(request.getAfter()), reply));
   }
 
   @Override
   public void forward(ForwardRequest request, StreamObserver<ForwardReply> reply) {
     Optional<Status> refusal =
-        Checksums.isIntact(request) ? check(request.getRoute()) : Optional.of(Checksums.DAMAGED);
+        Checksums.isIntact(request) ? checkRoute(request.getRoute()) : Optional.of(Checksums.DAMAGED);
     if (refusal.isPresent()) {
       reply.onError(refusal.get().asException());
     } else {
@@ -102,7 +102,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   public void recall(RecallRequest request, StreamObserver<RecallReply> reply) {
     // A member that joins does not know the cluster's id yet.
     if (request.getClusterId() == 0 || request.getClusterId() == self.clusterId()) {
-      respond(handler.onRecall(request), reply);
+      respond(handler.onMemberRecordQuery(request), reply);
     } else {
       reply.onError(clusterIdMismatch(request.getClusterId()).asException());
     }
@@ -122,7 +122,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /// Returns the status with which to reject a stream or call, or empty to accept it.
-  Optional<Status> check(Route route) {
+  Optional<Status> checkRoute(Route route) {
     Optional<Status> refusal;
     if (route.getClusterId() != self.clusterId()) {
       refusal = Optional.of(clusterIdMismatch(route.getClusterId()));
@@ -131,7 +131,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
           Optional.of(
               Refusal.of(
                   "member %s was called, this is member %s"
-                      .formatted(format(route.getToId()), format(self.memberId()))));
+                      .formatted(formatId(route.getToId()), formatId(self.memberId()))));
     } else {
       refusal = checkSender(route);
     }
@@ -147,12 +147,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /// in which a removed member learns of its removal.
   Optional<Status> checkSender(Route route) {
     if (handler.isRemoved(route.getFromId())) {
-      return Optional.of(Refusal.removed(route.getFromId()));
+      return Optional.of(Refusal.memberRemoved(route.getFromId()));
     }
     if (handler.revealsDataLoss(route.getFromId())) {
       return Optional.of(Refusal.dataLost(route.getFromId()));
     }
-    return self.levelConflict(route);
+    return self.checkFeatureLevels(route);
   }
 
   /// The meter of this member's link to the peer, or empty if there is no link.
@@ -160,15 +160,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return meters.apply(peer);
   }
 
-  ProgressMemory progress() {
+  ProgressMemory peerProgress() {
     return progress;
   }
 
-  SocketReads reads() {
+  SocketReads socketReads() {
     return reads;
   }
 
-  CallerAddresses callers() {
+  CallerAddresses callerAddresses() {
     return callers;
   }
 
@@ -179,10 +179,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private Status clusterIdMismatch(long clusterId) {
     return Refusal.of(
         "cluster ID mismatch: the caller belongs to cluster %s, the called member to cluster %s"
-            .formatted(format(clusterId), format(self.clusterId())));
+            .formatted(formatId(clusterId), formatId(self.clusterId())));
   }
 
-  private static String format(long id) {
+  private static String formatId(long id) {
     return MemberId.format(id);
   }
 

@@ -108,7 +108,7 @@ public final class PeerTransport implements MemberNetwork {
             world.clock,
             world.randomness,
             log);
-    this.unaryCalls = new UnaryCalls(self, dialer, loops, this::pinnedTo);
+    this.unaryCalls = new UnaryCalls(self, dialer, loops, this::pinnedAddress);
     this.snapshotSender =
         world.lanes.open(
             "snapshot-out",
@@ -118,7 +118,7 @@ public final class PeerTransport implements MemberNetwork {
         new PeerService(
             self,
             handler,
-            openReceiver(),
+            openSnapshotReceiver(),
             world,
             context.callers(),
             this::onPeerConnected,
@@ -126,7 +126,7 @@ public final class PeerTransport implements MemberNetwork {
             log);
   }
 
-  private SnapshotReceiver openReceiver() {
+  private SnapshotReceiver openSnapshotReceiver() {
     SnapshotReceiver[] receiver = new SnapshotReceiver[1];
     world.lanes.<SnapshotReceiver.Event>open(
         "snapshot-in",
@@ -152,12 +152,12 @@ public final class PeerTransport implements MemberNetwork {
     Server server =
         NettyServerBuilder.forAddress(
                 address,
-                GrpcConnection.negotiatedBy(grpc ->
+                GrpcConnection.credentialsWithHandler(grpc ->
                     security.firstHandler(new FrameDetector(grpc, context, service, readBarrier))))
             .channelType(Sockets.serverChannelType(address))
             .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
-            .bossEventLoopGroup(loops.bulk())
-            .workerEventLoopGroup(loops.accepted())
+            .bossEventLoopGroup(loops.bulkLoop())
+            .workerEventLoopGroup(loops.inboundLoops())
             .directExecutor()
             .maxInboundMessageSize(settings.messageBytesMax())
             .handshakeTimeout(Deadlines.FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS)
@@ -174,7 +174,7 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public void update(long membershipIndex, Map<Long, List<URI>> members) {
+  public void updateMembers(long membershipIndex, Map<Long, List<URI>> members) {
     addresses.update(membershipIndex, members);
     syncLinks();
   }
@@ -196,13 +196,13 @@ public final class PeerTransport implements MemberNetwork {
     }
   }
 
-  private Optional<InetAddress> pinnedTo(long id) {
-    return Optional.ofNullable(peers.get(id)).flatMap(peer -> peer.control.pinnedTo());
+  private Optional<InetAddress> pinnedAddress(long id) {
+    return Optional.ofNullable(peers.get(id)).flatMap(peer -> peer.control.pinnedAddress());
   }
 
   /// Opens, updates and closes links to match the address book.
   private synchronized void syncLinks() {
-    Map<Long, List<URI>> members = addresses.others();
+    Map<Long, List<URI>> members = addresses.peerAddresses();
     peers
         .entrySet()
         .removeIf(entry -> {
@@ -222,8 +222,8 @@ public final class PeerTransport implements MemberNetwork {
         peer.append.connect(urls);
       }
     });
-    unaryCalls.update(members);
-    service.progress().retain(members.keySet());
+    unaryCalls.updateMembers(members);
+    service.peerProgress().retain(members.keySet());
   }
 
   private Peer createPeer(long id, List<URI> urls) {
@@ -246,8 +246,8 @@ public final class PeerTransport implements MemberNetwork {
               }
 
               @Override
-              public void onGone() {
-                handler.onGone(id);
+              public void onPeerExited() {
+                handler.onPeerExited(id);
               }
 
               @Override
@@ -273,7 +273,7 @@ public final class PeerTransport implements MemberNetwork {
               }
 
               @Override
-              public void onGone() {}
+              public void onPeerExited() {}
 
               @Override
               public void onRemoved() {}
@@ -282,8 +282,8 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public void afterReads(Runnable done) {
-    readBarrier.afterReads(done);
+  public void runAfterPendingReads(Runnable done) {
+    readBarrier.runAfterPendingReads(done);
   }
 
   @Override
@@ -312,7 +312,7 @@ public final class PeerTransport implements MemberNetwork {
       return done;
     }
     var channel =
-        context.dialer().channel(peer.addresses.getFirst(), peer.control::pinnedTo, loops.bulk());
+        context.dialer().newChannel(peer.addresses.getFirst(), peer.control::pinnedAddress, loops.bulkLoop());
     var job = new SnapshotSender.Job(channel, message, directory, done);
     if (!snapshotSender.offer(new SnapshotSender.Event.Send(job))) {
       channel.shutdownNow();
@@ -331,15 +331,15 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public CompletableFuture<RecallReply> recall(
+  public CompletableFuture<RecallReply> queryMemberRecord(
       URI address, RecallRequest request, Duration timeout) {
-    return unaryCalls.recall(address, request, timeout);
+    return unaryCalls.queryMemberRecord(address, request, timeout);
   }
 
   @Override
   public Map<Long, LinkFigures> linkStats() {
     Map<Long, LinkFigures> figures = new ConcurrentHashMap<>();
-    peers.forEach((id, peer) -> figures.put(id, peer.meter.figures()));
+    peers.forEach((id, peer) -> figures.put(id, peer.meter.linkStats()));
     return Map.copyOf(figures);
   }
 
@@ -352,9 +352,9 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, Reception.Signs> takeSigns() {
+  public Map<Long, Reception.Signs> drainPeerActivity() {
     Map<Long, Reception.Signs> signs = new HashMap<>();
-    peers.forEach((id, peer) -> signs.put(id, peer.meter.reception().take()));
+    peers.forEach((id, peer) -> signs.put(id, peer.meter.reception().drainActivity()));
     return signs;
   }
 
@@ -368,7 +368,7 @@ public final class PeerTransport implements MemberNetwork {
   /// which it cannot do after its event loop has stopped.
   public void terminate() throws InterruptedException {
     try {
-      Duration timeout = settings.deadlines().connect();
+      Duration timeout = settings.deadlines().connectTimeout();
       servers.forEach(Server::shutdownNow);
       addresses.close();
       syncLinks();

@@ -10,7 +10,7 @@ public final class ProgressMemory {
   private final Map<Long, AppliedProgress> highest = new ConcurrentHashMap<>();
 
   public void recordApplied(long member, long bootId, long appliedIndex) {
-    if (appliedIndex > of(member).getIndex()) {
+    if (appliedIndex > progressOf(member).getIndex()) {
       highest.merge(
           member,
           AppliedProgress.newBuilder().setBootId(bootId).setIndex(appliedIndex).build(),
@@ -19,7 +19,7 @@ public final class ProgressMemory {
   }
 
   /// The member's highest reported progress, with index 0 if it has reported none.
-  public AppliedProgress of(long member) {
+  public AppliedProgress progressOf(long member) {
     return highest.getOrDefault(member, AppliedProgress.getDefaultInstance());
   }
 

@@ -27,13 +27,13 @@ final class ReadBarrier extends ServerTransportFilter {
   }
 
   /// Adds a loop to which an accepted connection moves.
-  void include(EventExecutor loop) {
+  void addLoop(EventExecutor loop) {
     loops.add(loop);
   }
 
   /// Runs `done` once, on the last loop to finish reading, or on the calling thread if no peer has
   /// ever connected.
-  void afterReads(Runnable done) {
+  void runAfterPendingReads(Runnable done) {
     List<EventExecutor> all = List.copyOf(loops);
     AtomicInteger left = new AtomicInteger(all.size());
     Runnable countDown =
@@ -42,7 +42,7 @@ final class ReadBarrier extends ServerTransportFilter {
             done.run();
           }
         };
-    all.forEach(loop -> afterReads(loop, countDown));
+    all.forEach(loop -> runAfterPendingReads(loop, countDown));
     if (all.isEmpty()) {
       done.run();
     }
@@ -51,7 +51,7 @@ final class ReadBarrier extends ServerTransportFilter {
   /// Runs `done` after the loop's next read. Each iteration of a loop reads, then runs queued tasks
   /// and due timers. A task could run in an iteration whose read has already passed, so it sets a
   /// timer, which fires after the next iteration's read.
-  private static void afterReads(EventExecutor loop, Runnable done) {
+  private static void runAfterPendingReads(EventExecutor loop, Runnable done) {
     try {
       loop.execute(() -> {
         var _ = loop.schedule(done, 1, TimeUnit.NANOSECONDS);

@@ -17,7 +17,7 @@ public final class Reception {
   private volatile long appliedIndex;
   private volatile boolean refusing;
 
-  /// The peer's activity since the previous call of [#take()].
+  /// The peer's activity since the previous call of [#drainActivity()].
   ///
   /// @param control whether any byte has arrived on the connection for heartbeats
   /// @param append whether any byte has arrived on the connection for entries
@@ -43,11 +43,11 @@ public final class Reception {
     appliedIndex = index;
   }
 
-  void setRefusing(boolean value) {
+  void setConnectionRefused(boolean value) {
     refusing = value;
   }
 
-  public Signs take() {
+  public Signs drainActivity() {
     return new Signs(
         control.getAndSet(false),
         append.getAndSet(false),

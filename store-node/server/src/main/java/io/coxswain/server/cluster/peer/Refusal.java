@@ -13,7 +13,7 @@ final class Refusal {
     return Status.FAILED_PRECONDITION.withDescription(why);
   }
 
-  static Status removed(long memberId) {
+  static Status memberRemoved(long memberId) {
     return Status.PERMISSION_DENIED.withDescription(
         "member %s was removed from the cluster".formatted(MemberId.format(memberId)));
   }
@@ -24,7 +24,7 @@ final class Refusal {
             .formatted(MemberId.format(memberId)));
   }
 
-  static Status tooOld(long memberId, long supported, long inForce) {
+  static Status featureLevelUnsupported(long memberId, long supported, long inForce) {
     return of(
         "member %s supports only feature level %d, and the cluster is at level %d; upgrade that member [%s]"
             .formatted(MemberId.format(memberId), supported, inForce, FaultCode.FORMAT_TOO_NEW));

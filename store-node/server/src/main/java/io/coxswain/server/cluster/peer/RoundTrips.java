@@ -70,7 +70,7 @@ final class RoundTrips {
     }
     settled = warm && !settling;
     if (settled) {
-      recordDelay(nowNanos, roundTripNanos, distance.nanos().orElse(roundTripNanos));
+      recordDelay(nowNanos, roundTripNanos, distance.roundTripNanos().orElse(roundTripNanos));
     } else {
       pendingNanos = 0;
       pendingKernelNanos = 0;
@@ -105,8 +105,8 @@ final class RoundTrips {
     pendingKernelNanos = Math.max(pendingKernelNanos, Math.min(kernelTailNanos, pendingNanos));
   }
 
-  synchronized boolean isLate(long roundTripNanos) {
-    return roundTripNanos - distance.nanos().orElse(roundTripNanos) > LATE_NANOS;
+  synchronized boolean isEchoLate(long roundTripNanos) {
+    return roundTripNanos - distance.roundTripNanos().orElse(roundTripNanos) > LATE_NANOS;
   }
 
   /// @param direct whether the connection ends at the other member
@@ -147,15 +147,15 @@ final class RoundTrips {
             .setPath(distance.isDirect() ? LinkTelemetry.Path.DIRECT : LinkTelemetry.Path.OPAQUE)
             .setDelays(delays.summary(nowNanos))
             .setTcpDelays(kernelDelays.summary(nowNanos))
-            .setLoss(lost.share(nowNanos))
+            .setLoss(lost.hitRatio(nowNanos))
             .setLosing(losses.summary(nowNanos).getRecurringMillis() > 0);
-    distance.nanos().ifPresent(nanos -> link.setRoundTripMillis(nanos / 1e6));
+    distance.roundTripNanos().ifPresent(nanos -> link.setRoundTripMillis(nanos / 1e6));
     return link;
   }
 
   /// The round-trip percentiles, excluding warm-up periods.
   Figures percentiles() {
-    return histogram.figures();
+    return histogram.summarize();
   }
 
   /// The fraction of events that were hits, over the current and the previous window.
@@ -180,7 +180,7 @@ final class RoundTrips {
       }
     }
 
-    double share(long nowNanos) {
+    double hitRatio(long nowNanos) {
       rotate(nowNanos);
       long total = all + previousAll;
       return hits + previousHits < RETRANSMISSIONS_MIN ? 0 : (double) (hits + previousHits) / total;

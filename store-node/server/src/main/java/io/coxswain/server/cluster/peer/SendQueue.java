@@ -26,7 +26,7 @@ final class SendQueue {
 
   /// Returns false if the queue is full. An empty queue accepts a message of any size.
   boolean offer(Message message) {
-    int size = size(message);
+    int size = estimateBytes(message);
     if (count.incrementAndGet() > countMax || (bytes.get() > 0 && bytes.get() + size > bytesMax)) {
       count.decrementAndGet();
       return false;
@@ -39,14 +39,14 @@ final class SendQueue {
   /// Removes the next message. Of consecutive append acknowledgements, it returns only the last,
   /// which implies the others.
   @Nullable Message poll() {
-    Message message = take();
-    while (message instanceof Message.AppendReply reply && isCovered(reply, queue.peek())) {
-      message = take();
+    Message message = removeHead();
+    while (message instanceof Message.AppendReply reply && isSupersededBy(reply, queue.peek())) {
+      message = removeHead();
     }
     return message;
   }
 
-  private static boolean isCovered(Message.AppendReply reply, @Nullable Message next) {
+  private static boolean isSupersededBy(Message.AppendReply reply, @Nullable Message next) {
     return next instanceof Message.AppendReply later
         && !reply.rejected()
         && !later.rejected()
@@ -54,11 +54,11 @@ final class SendQueue {
         && later.index() >= reply.index();
   }
 
-  private @Nullable Message take() {
+  private @Nullable Message removeHead() {
     Message message = queue.poll();
     if (message != null) {
       count.decrementAndGet();
-      bytes.addAndGet(-size(message));
+      bytes.addAndGet(-estimateBytes(message));
     }
     return message;
   }
@@ -70,13 +70,13 @@ final class SendQueue {
   /// Discards all messages and returns their number.
   int clear() {
     int dropped = 0;
-    while (take() != null) {
+    while (removeHead() != null) {
       dropped++;
     }
     return dropped;
   }
 
-  private static int size(Message message) {
+  private static int estimateBytes(Message message) {
     return switch (message) {
       case Message.Append append ->
           MESSAGE_BYTES + append.entries().stream().mapToInt(Entry::sizeBytes).sum();

@@ -25,18 +25,18 @@ final class SnapshotMetrics implements SnapshotObserver {
     this.metrics = metrics;
     this.fileSyncs = metrics.histogram(SNAPSHOT_FILE_SYNC);
     this.saves = metrics.histogram(SNAPSHOT_SAVE);
-    metrics.registerMultiCallback(SNAPSHOTS_SENT_RUNNING, () -> byPeer(sending));
-    metrics.registerMultiCallback(SNAPSHOTS_RECEIVED_RUNNING, () -> byPeer(receiving));
+    metrics.registerMultiCallback(SNAPSHOTS_SENT_RUNNING, () -> samplesByPeer(sending));
+    metrics.registerMultiCallback(SNAPSHOTS_RECEIVED_RUNNING, () -> samplesByPeer(receiving));
   }
 
   @Override
-  public void began(Way direction, long peer) {
-    running(direction, peer).incrementAndGet();
+  public void onTransferStarted(Way direction, long peer) {
+    inFlightCounter(direction, peer).incrementAndGet();
   }
 
   @Override
-  public void ended(Way direction, long peer, boolean succeeded, long nanos) {
-    running(direction, peer).decrementAndGet();
+  public void onTransferEnded(Way direction, long peer, boolean succeeded, long nanos) {
+    inFlightCounter(direction, peer).decrementAndGet();
     String name = MemberId.format(peer);
     boolean sent = direction == Way.SENT;
     if (!succeeded) {
@@ -54,11 +54,11 @@ final class SnapshotMetrics implements SnapshotObserver {
   }
 
   @Override
-  public void fileSynced(long nanos) {
+  public void onFileSynced(long nanos) {
     fileSyncs.accept(nanos / 1e9);
   }
 
-  private AtomicLong running(Way direction, long peer) {
+  private AtomicLong inFlightCounter(Way direction, long peer) {
     return (direction == Way.SENT ? sending : receiving)
         .computeIfAbsent(peer, _ -> new AtomicLong());
   }
@@ -67,7 +67,7 @@ final class SnapshotMetrics implements SnapshotObserver {
     metrics.counter(metric, peer).increment();
   }
 
-  private static Map<List<String>, Double> byPeer(Map<Long, AtomicLong> running) {
+  private static Map<List<String>, Double> samplesByPeer(Map<Long, AtomicLong> running) {
     return running.entrySet().stream()
         .collect(
             Collectors.toMap(

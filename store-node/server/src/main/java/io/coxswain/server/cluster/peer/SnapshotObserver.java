@@ -8,13 +8,13 @@ public interface SnapshotObserver {
   SnapshotObserver NONE =
       new SnapshotObserver() {
         @Override
-        public void began(Way direction, long peer) {}
+        public void onTransferStarted(Way direction, long peer) {}
 
         @Override
-        public void ended(Way direction, long peer, boolean succeeded, long nanos) {}
+        public void onTransferEnded(Way direction, long peer, boolean succeeded, long nanos) {}
 
         @Override
-        public void fileSynced(long nanos) {}
+        public void onFileSynced(long nanos) {}
       };
 
   /// The direction of a transfer.
@@ -23,14 +23,14 @@ public interface SnapshotObserver {
     RECEIVED
   }
 
-  void began(Way direction, long peer);
+  void onTransferStarted(Way direction, long peer);
 
   /// @param succeeded whether a received snapshot is complete and durable, or a sent one was accepted
   /// @param nanos the duration of the transfer
-  void ended(Way direction, long peer, boolean succeeded, long nanos);
+  void onTransferEnded(Way direction, long peer, boolean succeeded, long nanos);
 
   /// A received file is durable.
   ///
   /// @param nanos the duration of its fsync
-  void fileSynced(long nanos);
+  void onFileSynced(long nanos);
 }

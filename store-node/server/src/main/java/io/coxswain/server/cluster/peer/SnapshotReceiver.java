@@ -81,7 +81,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
 
   /// Lists one page of the files kept from an interrupted transfer, so that the sender can resume.
   /// Thread-safe.
-  CompletableFuture<RetainedFilesReply> retainedAfter(String name) {
+  CompletableFuture<RetainedFilesReply> listRetainedFilesAfter(String name) {
     CompletableFuture<RetainedFilesReply> reply = new CompletableFuture<>();
     if (!mailbox.offer(new Event.ListRetained(name, reply))) {
       reply.completeExceptionally(new IOException("this member is overloaded or stopping"));
@@ -113,7 +113,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         cancelCurrent();
         try {
           reply.complete(
-              RetainedFilesReply.newBuilder().addAllFiles(staging.listAfter(after)).build());
+              RetainedFilesReply.newBuilder().addAllFiles(staging.listRetainedFilesAfter(after)).build());
         } catch (IOException unreadable) {
           reply.completeExceptionally(unreadable);
         }
@@ -126,7 +126,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     Session older = current;
     if (older != null) {
       older.suspend();
-      refuse(older, "a newer snapshot has arrived");
+      rejectTransfer(older, "a newer snapshot has arrived");
     }
   }
 
@@ -136,21 +136,21 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     }
     try {
       switch (chunk.getPartCase()) {
-        case HEAD -> begin(session, chunk);
+        case HEAD -> beginTransfer(session, chunk);
         case DATA -> {
-          session.arriving().write(chunk.getData());
-          observer.received(session.from, chunk.getData().getData().size());
+          session.requireArrivingSnapshot().write(chunk.getData());
+          observer.onReceived(session.from, chunk.getData().getData().size());
           session.reply.request(1);
         }
-        case TAIL -> complete(session, session.arriving().complete(chunk.getTail()));
+        case TAIL -> completeTransfer(session, session.requireArrivingSnapshot().complete(chunk.getTail()));
         case PART_NOT_SET -> throw new IOException("a snapshot chunk is empty");
       }
     } catch (IOException failure) {
-      refuse(session, String.valueOf(failure.getMessage()));
+      rejectTransfer(session, String.valueOf(failure.getMessage()));
     }
   }
 
-  private void begin(Session session, SnapshotChunk chunk) throws IOException {
+  private void beginTransfer(Session session, SnapshotChunk chunk) throws IOException {
     Optional<Status> refusal = session.check.apply(chunk.getHead().getRoute());
     if (refusal.isPresent()) {
       session.finished = true;
@@ -167,10 +167,10 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   private void timedSync(Disk.File file) throws IOException {
     long start = clock.nanoTime();
     file.sync();
-    observer.snapshots().fileSynced(clock.nanoTime() - start);
+    observer.snapshots().onFileSynced(clock.nanoTime() - start);
   }
 
-  private void complete(Session session, ArrivingSnapshot arrived) {
+  private void completeTransfer(Session session, ArrivingSnapshot arrived) {
     current = null;
     session.recordEnd(true);
     session.finished = true;
@@ -187,7 +187,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
                             .build()));
   }
 
-  private void refuse(Session session, String why) {
+  private void rejectTransfer(Session session, String why) {
     if (session.equals(current)) {
       current = null;
     }
@@ -230,7 +230,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     @Override
     public void onCompleted() {}
 
-    private ArrivingSnapshot arriving() throws IOException {
+    private ArrivingSnapshot requireArrivingSnapshot() throws IOException {
       if (arriving == null) {
         throw new IOException("a snapshot chunk arrived before the header");
       }
@@ -240,14 +240,14 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     private void recordStart(long peer) {
       from = peer;
       begunAtNanos = clock.nanoTime();
-      observer.snapshots().began(SnapshotObserver.Way.RECEIVED, peer);
+      observer.snapshots().onTransferStarted(SnapshotObserver.Way.RECEIVED, peer);
     }
 
     private void recordEnd(boolean succeeded) {
       if (from != MemberId.NONE) {
         observer
             .snapshots()
-            .ended(SnapshotObserver.Way.RECEIVED, from, succeeded, clock.nanoTime() - begunAtNanos);
+            .onTransferEnded(SnapshotObserver.Way.RECEIVED, from, succeeded, clock.nanoTime() - begunAtNanos);
         from = MemberId.NONE;
       }
     }

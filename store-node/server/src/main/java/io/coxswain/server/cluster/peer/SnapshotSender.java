@@ -87,7 +87,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       }
       case Event.Retained(Transfer transfer, List<RetainedFile> page) -> {
         if (transfer.equals(running)) {
-          runOrFail(transfer, () -> transfer.compare(page));
+          runOrFail(transfer, () -> transfer.compareRetainedFiles(page));
         }
       }
       case Event.Ready(Transfer transfer) -> {
@@ -133,7 +133,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     }
     Transfer transfer = new Transfer(job);
     running = transfer;
-    observer.snapshots().began(SnapshotObserver.Way.SENT, job.message().to());
+    observer.snapshots().onTransferStarted(SnapshotObserver.Way.SENT, job.message().to());
     runOrFail(transfer, transfer::begin);
   }
 
@@ -161,7 +161,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     transfer.close();
     observer
         .snapshots()
-        .ended(
+        .onTransferEnded(
             SnapshotObserver.Way.SENT,
             transfer.job.message().to(),
             status.isOk(),
@@ -192,13 +192,13 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     void begin() throws IOException {
       files = new DepartingSnapshot(disk, job.directory);
       if (self.level().get().isBelow(FeatureLevel.TWO)) {
-        sendHead();
+        sendHeader();
       } else {
-        requestRetained("");
+        requestRetainedFiles("");
       }
     }
 
-    private void requestRetained(String after) {
+    private void requestRetainedFiles(String after) {
       SingleAnswer<RetainedFilesReply> reply = new SingleAnswer<>();
       PeerGrpc.newStub(job.channel)
           .retainedFiles(
@@ -221,17 +221,17 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
 
     /// Compares a page of the receiver's retained files with the local ones. It requests the next
     /// page first, so that both sides work in parallel.
-    void compare(List<RetainedFile> page) throws IOException {
+    void compareRetainedFiles(List<RetainedFile> page) throws IOException {
       lastProgressNanos = clock.nanoTime();
       if (page.isEmpty()) {
-        sendHead();
+        sendHeader();
       } else {
-        requestRetained(page.getLast().getName());
-        requireNonNull(files).skipMatching(page);
+        requestRetainedFiles(page.getLast().getName());
+        requireNonNull(files).skipRetainedPrefixes(page);
       }
     }
 
-    private void sendHead() throws IOException {
+    private void sendHeader() throws IOException {
       PeerGrpc.newStub(job.channel).snapshot(this);
       requireNonNull(stream)
           .onNext(
@@ -257,7 +257,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
 
     Duration timeout() {
       return allSent
-          ? deadlines.snapshotCheck(requireNonNull(files).bytes())
+          ? deadlines.snapshotVerifyTimeout(requireNonNull(files).bytes())
           : deadlines.snapshotIdleTimeout();
     }
 
@@ -267,13 +267,13 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       while (isReadyToSend() && rateLimiter.isDue(clock.nanoTime())) {
         lastProgressNanos = clock.nanoTime();
         if (!source.hasNext()) {
-          to.onNext(SnapshotChunk.newBuilder().setTail(source.tail()).build());
+          to.onNext(SnapshotChunk.newBuilder().setTail(source.checksumTrailer()).build());
           to.onCompleted();
           allSent = true;
         } else {
           SnapshotData chunk = source.next(SnapshotFiles.CHUNK_BYTES);
           to.onNext(SnapshotChunk.newBuilder().setData(chunk).build());
-          observer.sent(job.message.to(), chunk.getData().size());
+          observer.onSent(job.message.to(), chunk.getData().size());
           rateLimiter.recordSent(chunk.getData().size(), lastProgressNanos);
         }
       }

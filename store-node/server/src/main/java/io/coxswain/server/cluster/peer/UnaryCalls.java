@@ -51,7 +51,7 @@ final class UnaryCalls implements AutoCloseable {
   }
 
   /// @param pinned returns the IP address to use for a member instead of DNS, if any; see
-  ///     [Link#pinnedTo()]
+  ///     [Link#pinnedAddress()]
   UnaryCalls(
       PeerIdentity self,
       Dialer dialer,
@@ -64,7 +64,7 @@ final class UnaryCalls implements AutoCloseable {
   }
 
   /// Creates channels to the first address of each of these members, and closes all other channels.
-  void update(Map<Long, List<URI>> members) {
+  void updateMembers(Map<Long, List<URI>> members) {
     channelsByMember
         .entrySet()
         .removeIf(entry -> {
@@ -83,7 +83,7 @@ final class UnaryCalls implements AutoCloseable {
   }
 
   private ManagedChannel dial(long id, List<URI> addresses) {
-    return dialer.channel(addresses.getFirst(), () -> pinned.apply(id), loops.bulk());
+    return dialer.newChannel(addresses.getFirst(), () -> pinned.apply(id), loops.bulkLoop());
   }
 
   CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout) {
@@ -102,7 +102,7 @@ final class UnaryCalls implements AutoCloseable {
         invoke(channel, timeout, (stub, response) -> stub.forward(addressed, response));
     return reply
         .whenComplete((_, failure) -> {
-          if (failure != null && !channel.equals(peer.requests()) && timedOut(failure)) {
+          if (failure != null && !channel.equals(peer.requests()) && isTimeout(failure)) {
             // Reconnect, because TCP's retransmission backoff would continue after the network
             // recovers.
             channel.enterIdle();
@@ -111,7 +111,7 @@ final class UnaryCalls implements AutoCloseable {
         .thenApply(UnaryCalls::requireIntact);
   }
 
-  private static boolean timedOut(Throwable failure) {
+  private static boolean isTimeout(Throwable failure) {
     return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
   }
 
@@ -131,8 +131,8 @@ final class UnaryCalls implements AutoCloseable {
     }
   }
 
-  CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration timeout) {
-    ManagedChannel channel = dialer.channel(address, Optional::empty, loops.bulk());
+  CompletableFuture<RecallReply> queryMemberRecord(URI address, RecallRequest request, Duration timeout) {
+    ManagedChannel channel = dialer.newChannel(address, Optional::empty, loops.bulkLoop());
     CompletableFuture<RecallReply> reply =
         invoke(channel, timeout, (stub, response) -> stub.recall(request, response));
     return reply.whenComplete((_, _) -> channel.shutdown());

@@ -36,7 +36,7 @@ public final class AppliedLog {
   /// must limit the number of concurrent reads.
   public CompletableFuture<ReadLogResponse.Builder> read(long from) {
     return reads
-        .linearizable()
+        .awaitReadIndex()
         .thenCompose(_ -> {
           AppliedState.Position applied = position();
           CompletableFuture<List<Entry>> entries = new CompletableFuture<>();
@@ -70,7 +70,7 @@ public final class AppliedLog {
   }
 
   private static ByteString encode(Entry entry) {
-    byte[] data = PayloadCodec.data(entry.payload());
+    byte[] data = PayloadCodec.encodeData(entry.payload());
     return entry.payload() instanceof Payload.Membership || PayloadCodec.isLogin(data)
         ? ByteString.EMPTY
         : UnsafeByteOperations.unsafeWrap(data);

@@ -143,8 +143,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   @Override
-  public ReadCost cost(RangeQuery query, ReadCost max) {
-    return open.kv.cost(query, max);
+  public ReadCost estimateCost(RangeQuery query, ReadCost max) {
+    return open.kv.estimateCost(query, max);
   }
 
   @Override
@@ -178,8 +178,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   @Override
-  public ChangeCursor from(long revision) {
-    return open.kv.history(revision);
+  public ChangeCursor openCursor(long revision) {
+    return open.kv.changesFrom(revision);
   }
 
   public HashAnswer hash(long revision) {
@@ -280,7 +280,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.kv.cachedBytes();
   }
 
-  public long keys() {
+  public long keyCount() {
     return open.kv.keyCount();
   }
 

@@ -50,7 +50,7 @@ public final class Applier implements Lane<ApplierEvent> {
     void onApplied(AppliedMetadata metadata, long bytes);
 
     /// Called when the member list changes.
-    void onMembers(MemberList members);
+    void onMembersChanged(MemberList members);
   }
 
   /// @param outcomes receives the outcome of each entry, in order, once readers can see its effect
@@ -123,12 +123,12 @@ public final class Applier implements Lane<ApplierEvent> {
     groupBytes = 0;
     while (!rest.isEmpty()) {
       List<Outcome> applied = state.apply(rest);
-      report(rest.subList(0, applied.size()), applied);
+      reportOutcomes(rest.subList(0, applied.size()), applied);
       rest = rest.subList(applied.size(), rest.size());
     }
   }
 
-  private void report(List<Entry> entries, List<Outcome> applied) {
+  private void reportOutcomes(List<Entry> entries, List<Outcome> applied) {
     long bytes = 0;
     for (Entry entry : entries) {
       bytes += entry.sizeBytes();
@@ -144,17 +144,17 @@ public final class Applier implements Lane<ApplierEvent> {
   private void reportNewTerm(long term) {
     if (term > appliedTerm) {
       appliedTerm = term;
-      progress.termApplied(term);
+      progress.reportTermApplied(term);
     }
   }
 
   private void reportApplied(long bytes) {
     AppliedMetadata metadata = state.appliedMetadata();
-    progress.applied(metadata.index());
+    progress.reportApplied(metadata.index());
     listener.onApplied(metadata, bytes);
     if (!metadata.members().equals(members)) {
       members = metadata.members();
-      listener.onMembers(members);
+      listener.onMembersChanged(members);
     }
   }
 

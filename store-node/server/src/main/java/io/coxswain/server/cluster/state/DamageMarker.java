@@ -40,12 +40,12 @@ public final class DamageMarker {
   }
 
   /// Checks a store that was recorded as damaged, and removes the record if it is intact.
-  public void recheck(Check check) throws IOException {
+  public void clearIfStoreIsIntact(Check check) throws IOException {
     if (!file.exists()) {
       return;
     }
     LOG.warn("checking all files of the state store, because it was found damaged before");
-    Optional<String> directory = new StateDirectory(disk).find();
+    Optional<String> directory = new StateDirectory(disk).findCurrent();
     if (directory.isEmpty() || !disk.exists(directory.get()) || !check.isDamaged(directory.get())) {
       file.delete();
       LOG.info("the state store is intact");

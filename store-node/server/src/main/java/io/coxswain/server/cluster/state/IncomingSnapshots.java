@@ -46,7 +46,7 @@ public final class IncomingSnapshots {
         stateDirectory.discard(directory);
       } else {
         verify(directory);
-        adopt(directory, index);
+        moveIntoStateDirectory(directory, index);
         discard = () -> onDeclined(index);
       }
       if (!consensus.test(discard)) {
@@ -63,12 +63,12 @@ public final class IncomingSnapshots {
     }
   }
 
-  private synchronized void adopt(String directory, long index) throws IOException {
+  private synchronized void moveIntoStateDirectory(String directory, long index) throws IOException {
     if (!offers.contains(index) && stateDirectory.hasSnapshot(index)) {
       // The member started from that directory. An extra count protects it from deletion.
       offers.add(index);
     }
-    stateDirectory.adopt(directory, index);
+    stateDirectory.adoptSnapshot(directory, index);
     offers.add(index);
   }
 
@@ -78,7 +78,7 @@ public final class IncomingSnapshots {
       return;
     }
     try {
-      stateDirectory.deleteAdopted(index);
+      stateDirectory.deleteAdoptedSnapshot(index);
       offers.remove(index);
     } catch (IOException failure) {
       LOG.atWarn()

@@ -41,14 +41,14 @@ public final class LargeEntryMarker implements LargeEntries {
   }
 
   @Override
-  public void started(Entry entry) {
+  public void onEntryStarted(Entry entry) {
     if (!retrying && markedIndex != entry.index()) {
       write(entry, false);
     }
   }
 
   @Override
-  public void finished() {
+  public void onGroupFinished() {
     if (!retrying && markedIndex != 0) {
       delete();
     }
@@ -57,7 +57,7 @@ public final class LargeEntryMarker implements LargeEntries {
   /// Applies the log up to and including the marked entry, if the previous process left a marker.
   ///
   /// @param log returns a batch of entries that starts at an index, or none if it lacks that index
-  public void retry(StateMachine state, LongFunction<List<Entry>> log) {
+  public void retryMarkedEntry(StateMachine state, LongFunction<List<Entry>> log) {
     Optional<Mark> found = read();
     if (found.isEmpty()) {
       return;
@@ -68,7 +68,7 @@ public final class LargeEntryMarker implements LargeEntries {
       // The entry was committed, so a log with its index and term is committed up to it.
       Optional<Entry> entry =
           log.apply(mark.index()).stream().findFirst().filter(one -> one.term() == mark.term());
-      if (entry.isPresent() && applyBefore(mark.index(), state, log)) {
+      if (entry.isPresent() && applyEntriesBefore(mark.index(), state, log)) {
         applyAlone(entry.get(), mark.alone(), state);
       }
     } catch (RuntimeException reported) {
@@ -81,7 +81,7 @@ public final class LargeEntryMarker implements LargeEntries {
   }
 
   /// Applies the entries before `index`, and returns whether all of them are applied.
-  private static boolean applyBefore(
+  private static boolean applyEntriesBefore(
       long index, StateMachine state, LongFunction<List<Entry>> log) {
     while (state.appliedMetadata().index() + 1 < index) {
       List<Entry> next = log.apply(state.appliedMetadata().index() + 1);

@@ -26,11 +26,11 @@ public final class LogHolds {
     this.deadlines = deadlines;
   }
 
-  void transferBegan(long member, long index) {
+  void onTransferStarted(long member, long index) {
     holds.put(member, new Hold(index, OptionalLong.empty()));
   }
 
-  void transferEnded(long member, boolean accepted) {
+  void onTransferEnded(long member, boolean accepted) {
     OptionalLong now = OptionalLong.of(clock.nanoTime());
     holds.computeIfPresent(member, (_, hold) -> accepted ? new Hold(hold.index, now) : null);
   }
@@ -52,7 +52,7 @@ public final class LogHolds {
   }
 
   /// The index after which log entries must be kept, or `Long.MAX_VALUE` if there is no hold.
-  public long neededAfter() {
+  public long retainAfterIndex() {
     long now = clock.nanoTime();
     long timeoutNanos = deadlines.snapshotIdleTimeout().toNanos();
     holds.values().removeIf(hold -> now - hold.usedNanos.orElse(now) > timeoutNanos);

@@ -65,13 +65,13 @@ public final class OutgoingSnapshots {
   /// snapshot is valid in any term.
   public void send(Ready.SnapshotRequest request) {
     if (!backoff.allowsAttempt(request.to())) {
-      progress.snapshotSent(request.to(), false);
+      progress.reportSnapshotSent(request.to(), false);
       return;
     }
     if (!receiving.add(request.to())) {
       return;
     }
-    holds.transferBegan(request.to(), request.minimumIndex());
+    holds.onTransferStarted(request.to(), request.minimumIndex());
     String directory = "%s/%016x".formatted(DataLayout.OUTGOING, checkpoints.incrementAndGet());
     CompletableFuture<AppliedMetadata> checkpoint = new CompletableFuture<>();
     var _ =
@@ -101,9 +101,9 @@ public final class OutgoingSnapshots {
     } else {
       backoff.recordFailure(to);
     }
-    holds.transferEnded(to, failure == null);
+    holds.onTransferEnded(to, failure == null);
     receiving.remove(to);
-    progress.snapshotSent(to, failure == null);
+    progress.reportSnapshotSent(to, failure == null);
     var line = LOG.atInfo().addKeyValue("member", Long.toHexString(to));
     if (failure == null) {
       line.log("a snapshot was sent");

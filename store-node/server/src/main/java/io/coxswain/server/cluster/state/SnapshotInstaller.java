@@ -63,11 +63,11 @@ public final class SnapshotInstaller {
     LogSnapshot snapshot =
         new LogSnapshot(meta.index(), meta.term(), meta.conf().voters(), meta.conf().learners());
     LaneStuck.requireAccepted(
-        log.offer(new LogCommand.Install(snapshot, () -> onLogged(meta))), "the WAL writer");
+        log.offer(new LogCommand.Install(snapshot, () -> onRecordedInWal(meta))), "the WAL writer");
   }
 
   /// Tells the applier that the WAL has recorded the snapshot. Runs on the WAL writer's lane.
-  private void onLogged(SnapshotMeta meta) {
+  private void onRecordedInWal(SnapshotMeta meta) {
     LaneStuck.requireAccepted(
         applier.offerUrgent(new ApplierEvent.InstallLogged(meta)), "the applier");
   }
@@ -77,7 +77,7 @@ public final class SnapshotInstaller {
     try {
       stateDirectory.switchTo(meta.index());
       state.replace(stateDirectory.directoryOf(meta.index()));
-      stateDirectory.deleteBefore(meta.index());
+      stateDirectory.deleteSnapshotsBefore(meta.index());
     } catch (IOException failed) {
       throw new StoreFault(
           FaultCode.STATE_WRITE_FAILED,
@@ -97,6 +97,6 @@ public final class SnapshotInstaller {
         .addKeyValue("index", meta.index())
         .addKeyValue("term", meta.term())
         .log("installed a snapshot");
-    progress.snapshotInstalled(meta);
+    progress.reportSnapshotInstalled(meta);
   }
 }

@@ -23,12 +23,12 @@ public final class StallOnDamage<E> implements Lane<E> {
 
   @Override
   public void on(E event) {
-    run(() -> lane.on(event));
+    runUnlessStalled(() -> lane.on(event));
   }
 
   @Override
   public void endOfTurn() {
-    run(lane::endOfTurn);
+    runUnlessStalled(lane::endOfTurn);
   }
 
   @Override
@@ -38,7 +38,7 @@ public final class StallOnDamage<E> implements Lane<E> {
 
   @Override
   public void onDeadline() {
-    run(lane::onDeadline);
+    runUnlessStalled(lane::onDeadline);
   }
 
   @Override
@@ -46,7 +46,7 @@ public final class StallOnDamage<E> implements Lane<E> {
     return lane.runsOnCallerThread();
   }
 
-  private void run(Runnable step) {
+  private void runUnlessStalled(Runnable step) {
     if (stalled) {
       return;
     }

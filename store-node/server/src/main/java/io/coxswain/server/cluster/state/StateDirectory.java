@@ -63,7 +63,7 @@ public final class StateDirectory {
   }
 
   /// The directory that holds the state, if there is one. Changes nothing.
-  public Optional<String> find() throws IOException {
+  public Optional<String> findCurrent() throws IOException {
     return exists() ? Optional.of(DataLayout.STATE + "/" + readPointer()) : Optional.empty();
   }
 
@@ -88,12 +88,12 @@ public final class StateDirectory {
 
   /// Moves a complete, durable snapshot to the directory for its index. If that directory exists,
   /// it has the same contents, so the new copy is deleted.
-  public void adopt(String directory, long index) throws IOException {
+  public void adoptSnapshot(String directory, long index) throws IOException {
     String target = directoryOf(index);
     if (disk.exists(target)) {
       disk.delete(directory);
     } else {
-      disk.rename(moveNextToState(directory), target);
+      disk.rename(moveToStateFileSystem(directory), target);
       disk.syncDirectory(DataLayout.STATE);
     }
   }
@@ -101,7 +101,7 @@ public final class StateDirectory {
   /// Returns a path from which the snapshot can be renamed into the state directory. A rename
   /// cannot cross a mount point, so if one may lie in between, the files are copied and synced
   /// first.
-  private String moveNextToState(String directory) throws IOException {
+  private String moveToStateFileSystem(String directory) throws IOException {
     if (disk.attachmentAt(DataLayout.STATE).isEmpty()
         && disk.attachmentAt(DataLayout.INCOMING).isEmpty()) {
       return directory;
@@ -129,8 +129,8 @@ public final class StateDirectory {
   }
 
   /// Deletes an adopted snapshot that was not installed. The directory is renamed first, so that
-  /// [#adopt] never finds a partly deleted one.
-  void deleteAdopted(long index) throws IOException {
+  /// [#adoptSnapshot] never finds a partly deleted one.
+  void deleteAdoptedSnapshot(long index) throws IOException {
     if (hasSnapshot(index)) {
       disk.delete(WITHDRAWN);
       disk.rename(directoryOf(index), WITHDRAWN);
@@ -140,7 +140,7 @@ public final class StateDirectory {
   }
 
   /// Deletes the directories of snapshots older than `index`.
-  void deleteBefore(long index) throws IOException {
+  void deleteSnapshotsBefore(long index) throws IOException {
     String first = nameOf(index);
     for (String other : disk.list(DataLayout.STATE)) {
       if (NAME.matcher(other).matches() && other.compareTo(first) < 0) {

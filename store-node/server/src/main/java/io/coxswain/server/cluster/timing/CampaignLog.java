@@ -68,7 +68,7 @@ public final class CampaignLog {
   }
 
   /// Called when the role, term or leader changes.
-  public void onRole(Ready.RoleChange change, long nowNanos) {
+  public void onRoleChange(Ready.RoleChange change, long nowNanos) {
     if (currentTrigger == null && change.role() != RoleKind.FOLLOWER) {
       boolean paused =
           nextTrigger == Trigger.SILENT

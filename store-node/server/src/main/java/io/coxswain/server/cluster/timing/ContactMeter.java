@@ -25,7 +25,7 @@ public final class ContactMeter {
   ContactMeter(Clock clock, StallLog stalls) {
     this.clock = clock;
     this.stalls = stalls;
-    this.peaks = SlidingHistogram.ofAnHour(clock);
+    this.peaks = SlidingHistogram.withOneHourWindow(clock);
   }
 
   /// Records the current gap. Call it before and after the Raft core processes a response, so that
@@ -34,10 +34,10 @@ public final class ContactMeter {
     long now = clock.nanoTime();
     if (gapNanos < currentGapNanos) {
       delays.record(now, settling ? 0 : currentGapNanos - expectedGapNanos);
-      stalls.onGapEnded(now, currentGapNanos - expectedGapNanos);
+      stalls.onQuorumResponse(now, currentGapNanos - expectedGapNanos);
       peaks.record(currentGapNanos);
     }
-    stalls.onContact(now, gapNanos - expectedGapNanos);
+    stalls.onFollowerResponse(now, gapNanos - expectedGapNanos);
     currentGapNanos = gapNanos;
   }
 
@@ -56,8 +56,8 @@ public final class ContactMeter {
   }
 
   /// The distribution of the gap's peaks in the last hour, across all terms that this member led.
-  public Figures figures() {
-    return peaks.figures();
+  public Figures peakStats() {
+    return peaks.summarize();
   }
 
   /// Sets whether any voter is starting or catching up. Gaps during that time are excluded from

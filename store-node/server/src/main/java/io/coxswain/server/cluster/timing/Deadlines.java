@@ -83,46 +83,46 @@ public final class Deadlines {
                     link -> Duration.ofMillis(Math.round(link.getRoundTripMillis()))));
     Duration toQuorum =
         Duration.ofNanos(QuorumDistance.roundTripNanos(status.conf(), status.id(), links));
-    requestRoundTrip = max(roundTrip(status.leader()), capped(toQuorum));
+    requestRoundTrip = max(roundTrip(status.leader()), capRoundTrip(toQuorum));
   }
 
   /// The timeout of a client request. As in etcd, it is 5 s plus two election timeouts, unless the
   /// round-trip time requires more.
-  public Duration request() {
+  public Duration requestTimeout() {
     return HOST.plus(max(election, expectedRequestLatency()).multipliedBy(2));
   }
 
   /// A read index request counts as slow after this time. It is not abandoned.
-  public Duration slowRead() {
+  public Duration slowReadThreshold() {
     return SLOW_READ_MIN.plus(expectedRequestLatency());
   }
 
   /// The timeout of a request to one member. It allows for a new connection and for one heartbeat
   /// round by that member.
-  public Duration call(long member) {
+  public Duration peerCallTimeout(long member) {
     return max(HOST, election).plus(roundTrip(member).multipliedBy(FIRST_RESPONSE_ROUND_TRIPS));
   }
 
   /// The leader proposes the revocation of an expired lease again after this time.
-  public Duration revocationRetry() {
+  public Duration revocationRetryDelay() {
     return max(REVOCATION_RETRY_MIN, election).plus(expectedRequestLatency());
   }
 
   /// The health timeout. A link that delivers nothing for this long counts as broken. A member
   /// counts as sick if it makes no progress for this long while the others do.
-  public Duration progress() {
+  public Duration progressTimeout() {
     return max(max(election, expectedRequestLatency()), PROGRESS_MARGIN).plus(PROGRESS_MARGIN);
   }
 
   /// The timeout of a probe that fills several packets.
   ///
   /// @param small how long a small request has just taken on the same connection
-  public Duration fullSizeProbe(Duration small) {
-    return progress().plus(small).multipliedBy(2);
+  public Duration mtuProbeTimeout(Duration small) {
+    return progressTimeout().plus(small).multipliedBy(2);
   }
 
   /// The timeout of the TCP handshake.
-  public Duration connect() {
+  public Duration connectTimeout() {
     return max(CONNECT_MIN, redialTimeout());
   }
 
@@ -133,7 +133,7 @@ public final class Deadlines {
   }
 
   /// A connection that is being closed may still deliver its last messages for this long.
-  public Duration linger(long member) {
+  public Duration lingerTimeout(long member) {
     return LINGER_MIN.plus(roundTrip(member).multipliedBy(2));
   }
 
@@ -144,19 +144,19 @@ public final class Deadlines {
 
   /// The timeout of the response to a snapshot's last chunk. It grows with the size, because the
   /// receiver first reads and verifies the whole snapshot.
-  public Duration snapshotCheck(long bytes) {
+  public Duration snapshotVerifyTimeout(long bytes) {
     return snapshotIdleTimeout().plusSeconds(bytes / READ_BYTES_PER_SECOND_MIN);
   }
 
   /// The timeout of a request for the hash of a member's data.
   ///
   /// @param own how long this member took to compute the same hash
-  public Duration hash(long member, Duration own) {
-    return call(member).plus(own.multipliedBy(4));
+  public Duration hashTimeout(long member, Duration own) {
+    return peerCallTimeout(member).plus(own.multipliedBy(4));
   }
 
   /// A stopping leader waits this long for its successor, which must catch up, win the election and send a heartbeat.
-  public Duration leaderTransferAtStop() {
+  public Duration shutdownTransferTimeout() {
     return LEADER_TRANSFER_MIN.plus(expectedRequestLatency());
   }
 
@@ -164,7 +164,7 @@ public final class Deadlines {
   ///
   /// @param ownRemoval whether a client may be waiting here for the response to this member's
   ///     removal. The wait is longer then, because nothing depends on a quick exit.
-  public Duration drain(boolean ownRemoval) {
+  public Duration drainTimeout(boolean ownRemoval) {
     return ownRemoval ? HOST : DRAIN_MIN.plus(expectedRequestLatency());
   }
 
@@ -173,11 +173,11 @@ public final class Deadlines {
   }
 
   private Duration roundTrip(long member) {
-    return capped(roundTrips.getOrDefault(member, Duration.ZERO));
+    return capRoundTrip(roundTrips.getOrDefault(member, Duration.ZERO));
   }
 
   /// Caps a measured round trip, because a longer one reflects a pause and not the network.
-  private static Duration capped(Duration roundTrip) {
+  private static Duration capRoundTrip(Duration roundTrip) {
     return min(roundTrip, ROUND_TRIP_MAX);
   }
 }

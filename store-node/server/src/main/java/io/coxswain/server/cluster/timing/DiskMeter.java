@@ -42,8 +42,8 @@ public final class DiskMeter {
     this.persistedNanos = clock.nanoTime();
     this.clock = clock;
     this.lastMinute = oneMinuteHistogram(clock);
-    this.sinceSettling = SlidingHistogram.ofAnHour(clock);
-    this.syncs = SlidingHistogram.ofAnHour(clock);
+    this.sinceSettling = SlidingHistogram.withOneHourWindow(clock);
+    this.syncs = SlidingHistogram.withOneHourWindow(clock);
   }
 
   private static SlidingHistogram oneMinuteHistogram(Clock clock) {
@@ -55,7 +55,7 @@ public final class DiskMeter {
   void setSettling(boolean settling) {
     if (stalls.isSettling() && !settling) {
       lastMinute = oneMinuteHistogram(clock);
-      sinceSettling = SlidingHistogram.ofAnHour(clock);
+      sinceSettling = SlidingHistogram.withOneHourWindow(clock);
     }
     stalls.setSettling(settling);
   }
@@ -100,8 +100,8 @@ public final class DiskMeter {
   }
 
   /// The distribution of fsync durations in the last hour.
-  public Figures figures() {
-    return syncs.figures();
+  public Figures fsyncStats() {
+    return syncs.summarize();
   }
 
   /// The age of the oldest batch that is not on disk, or 0 if there is none. A hung disk shows here
@@ -115,20 +115,20 @@ public final class DiskMeter {
   /// The disk measurements for the diagnosis.
   public DiskTelemetry telemetry(long nowNanos) {
     return DiskTelemetry.newBuilder()
-        .setP99Millis(p99OrMedianMillis(figures()))
-        .setRecentMillis(p99OrMedianMillis(lastMinute.figures()))
-        .setSettledMedianMillis(medianMillis(sinceSettling.figures()))
-        .setFloorMillis(floorNanos(nowNanos) / 1e6)
+        .setP99Millis(p99OrMedianMillis(fsyncStats()))
+        .setRecentMillis(p99OrMedianMillis(lastMinute.summarize()))
+        .setSettledMedianMillis(medianMillis(sinceSettling.summarize()))
+        .setFloorMillis(fastestRecentFsyncNanos(nowNanos) / 1e6)
         .setStalls(stalls.summary(nowNanos))
         .setUnsyncedMillis(oldestUnsyncedNanos() / 1e6)
         .build();
   }
 
-  private long floorNanos(long nowNanos) {
+  private long fastestRecentFsyncNanos(long nowNanos) {
     synchronized (floor) {
       boolean known =
-          floor.seconds() == FLOOR_SECONDS && nowNanos - syncedNanos < FLOOR_AGE_NANOS_MAX;
-      return known ? floor.smallest(0) : 0;
+          floor.sampledSeconds() == FLOOR_SECONDS && nowNanos - syncedNanos < FLOOR_AGE_NANOS_MAX;
+      return known ? floor.nthSmallest(0) : 0;
     }
   }
 

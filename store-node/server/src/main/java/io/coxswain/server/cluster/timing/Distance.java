@@ -57,22 +57,22 @@ public final class Distance {
   }
 
   /// The estimated RTT as of the last echo, or empty if there were too few echoes.
-  public OptionalLong nanos() {
-    if (echoes.seconds() < SECONDS_MIN) {
+  public OptionalLong roundTripNanos() {
+    if (echoes.sampledSeconds() < SECONDS_MIN) {
       return OptionalLong.empty();
     }
-    long echo = echoes.smallest(0);
+    long echo = echoes.nthSmallest(0);
     if (kernelMinimum.isEmpty()) {
       return OptionalLong.of(echo);
     }
     long floor = Math.min(kernelMinimum.getAsLong(), echo);
-    long ceiling = Math.min(echo, smoothed.smallest(0));
+    long ceiling = Math.min(echo, smoothed.nthSmallest(0));
     if (isBehindHiddenProxy(echo, ceiling)) {
       return OptionalLong.of(echo);
     }
     long rise = ceiling - floor;
     // A longer path delays every echo equally, whereas CPU waits vary.
-    boolean steady = echoes.smallest(SECONDS_MIN - 1) - echo < echo / 4;
+    boolean steady = echoes.nthSmallest(SECONDS_MIN - 1) - echo < echo / 4;
     boolean risen = rise > DELAYED_ACK_NANOS || (rise > RISE_NANOS_MIN && steady);
     return OptionalLong.of(risen && !kernelMinimumIsFresh ? ceiling : floor);
   }
@@ -80,8 +80,8 @@ public final class Distance {
   /// Detects a proxy that preserves source ports and so looks like a direct path. Its echoes are
   /// much slower than the kernel's RTT, and too uniform for a CPU-starved host.
   private boolean isBehindHiddenProxy(long echo, long kernel) {
-    return echoes.seconds() == WINDOW_SECONDS
+    return echoes.sampledSeconds() == WINDOW_SECONDS
         && echo - kernel > 2 * DELAYED_ACK_NANOS
-        && echoes.smallest(WINDOW_SECONDS / 2) - echo < echo / 20;
+        && echoes.nthSmallest(WINDOW_SECONDS / 2) - echo < echo / 20;
   }
 }

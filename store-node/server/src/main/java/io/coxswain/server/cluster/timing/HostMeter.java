@@ -65,11 +65,11 @@ public final class HostMeter {
     latest =
         HostTelemetry.newBuilder()
             .setThrottledShare(ratio(now.throttled - first.throttled, now.periods - first.periods))
-            .setLimitCores(now.periods > first.periods ? limitCores() : 0)
+            .setLimitCores(now.periods > first.periods ? cpuLimitCores() : 0)
             .setStealShare(ratio(now.stolen - first.stolen, now.ticks - first.ticks))
-            .setCpuPressure(pressure("cpu"))
-            .setIoPressure(pressure("io"))
-            .setMemoryPressure(pressure("memory"))
+            .setCpuPressure(cgroupPressure("cpu"))
+            .setIoPressure(cgroupPressure("io"))
+            .setMemoryPressure(cgroupPressure("memory"))
             .setHostCpuPressure(hostPressure("cpu"))
             .setHostIoPressure(hostPressure("io"))
             .setHostMemoryPressure(hostPressure("memory"))
@@ -81,13 +81,13 @@ public final class HostMeter {
     List<String> stat = readTokens(group + "/cpu.stat");
     List<String> machine = readTokens("/proc/stat");
     double ticks =
-        IntStream.rangeClosed(1, STEAL_COLUMN).mapToDouble(i -> number(machine, i)).sum();
+        IntStream.rangeClosed(1, STEAL_COLUMN).mapToDouble(i -> numberAt(machine, i)).sum();
     return new Sample(
         nowNanos,
         numberAfter(stat, "nr_periods"),
         numberAfter(stat, "nr_throttled"),
         ticks,
-        number(machine, STEAL_COLUMN));
+        numberAt(machine, STEAL_COLUMN));
   }
 
   /// The number of scheduler periods in which the CPU limit has throttled this cgroup.
@@ -97,32 +97,32 @@ public final class HostMeter {
 
   /// The CPU pressure of the control group or of the host, whichever is higher.
   public double cpuPressure() {
-    return Math.max(pressure("cpu"), hostPressure("cpu"));
+    return Math.max(cgroupPressure("cpu"), hostPressure("cpu"));
   }
 
   /// How many more threads the control group may have.
-  public long freeThreads() {
+  public long remainingThreadQuota() {
     for (String directory : List.of(group, GROUPS + "/pids")) {
-      double limit = number(readTokens(directory + "/pids.max"), 0);
+      double limit = numberAt(readTokens(directory + "/pids.max"), 0);
       if (limit > 0) {
-        return (long) (limit - number(readTokens(directory + "/pids.current"), 0));
+        return (long) (limit - numberAt(readTokens(directory + "/pids.current"), 0));
       }
     }
     return Long.MAX_VALUE;
   }
 
   /// The CPU limit, or 0 if there is none.
-  public double limitCores() {
+  public double cpuLimitCores() {
     List<String> max = readTokens(group + "/cpu.max");
     return max.size() > 1
-        ? ratio(number(max, 0), number(max, 1))
+        ? ratio(numberAt(max, 0), numberAt(max, 1))
         : ratio(
-            number(readTokens(group + "/cpu.cfs_quota_us"), 0),
-            number(readTokens(group + "/cpu.cfs_period_us"), 0));
+            numberAt(readTokens(group + "/cpu.cfs_quota_us"), 0),
+            numberAt(readTokens(group + "/cpu.cfs_period_us"), 0));
   }
 
   /// The cgroup's pressure, which only cgroup v2 reports.
-  private double pressure(String resource) {
+  private double cgroupPressure(String resource) {
     return numberAfter(readTokens(group + "/" + resource + ".pressure"), "avg10") / 100;
   }
 
@@ -135,10 +135,10 @@ public final class HostMeter {
   }
 
   private static double numberAfter(List<String> tokens, String key) {
-    return tokens.contains(key) ? number(tokens, tokens.indexOf(key) + 1) : 0;
+    return tokens.contains(key) ? numberAt(tokens, tokens.indexOf(key) + 1) : 0;
   }
 
-  private static double number(List<String> tokens, int index) {
+  private static double numberAt(List<String> tokens, int index) {
     try {
       return index < tokens.size() ? Double.parseDouble(tokens.get(index)) : 0;
     } catch (NumberFormatException none) {

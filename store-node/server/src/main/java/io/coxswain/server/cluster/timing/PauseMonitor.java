@@ -47,7 +47,7 @@ public final class PauseMonitor implements Lane<Void> {
   public PauseMonitor(Clock clock, HostFiles files) {
     this.runQueue = new RunQueueMeter(files);
     this.clock = clock;
-    this.pauses = SlidingHistogram.ofAnHour(clock);
+    this.pauses = SlidingHistogram.withOneHourWindow(clock);
     this.wakeAtNanos = clock.nanoTime() + PERIOD_NANOS;
     this.quietAtNanos = wakeAtNanos;
   }
@@ -57,7 +57,7 @@ public final class PauseMonitor implements Lane<Void> {
 
   @Override
   public void onDeadline() {
-    wake();
+    recordWakeUp();
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class PauseMonitor implements Lane<Void> {
   /// Records one wake-up.
   ///
   /// @return how late the wake-up was, in nanoseconds
-  long wake() {
+  long recordWakeUp() {
     long now = clock.nanoTime();
     long late = started ? Math.max(0, now - wakeAtNanos) : 0;
     started = true;
@@ -96,13 +96,13 @@ public final class PauseMonitor implements Lane<Void> {
   }
 
   /// Pauses of the last hour. Thread-safe.
-  public Figures figures() {
-    return pauses.figures();
+  public Figures pauseStats() {
+    return pauses.summarize();
   }
 
   /// Returns the longest pause since the last call. It resets the value, so there must be only one
   /// caller. Thread-safe.
-  public long takeLongestNanos() {
+  public long getAndResetLongestNanos() {
     return longestNanos.getAndSet(0);
   }
 

@@ -55,14 +55,14 @@ public final class PeakLog {
     }
   }
 
-  private synchronized List<Peak> current(long nowNanos) {
+  private synchronized List<Peak> peaksInWindow(long nowNanos) {
     evictExpired(nowNanos);
     return List.copyOf(peaks);
   }
 
   /// Summarizes the peaks of the whole window.
   public Peaks summary(long nowNanos) {
-    List<Peak> all = current(nowNanos);
+    List<Peak> all = peaksInWindow(nowNanos);
     if (all.isEmpty()) {
       return Peaks.getDefaultInstance();
     }
@@ -111,7 +111,7 @@ public final class PeakLog {
               .toList();
       List<Long> ages = large.stream().map(peak -> ageMillis(peak, nowNanos)).toList();
       if (Recurrence.isOngoing(ages)) {
-        List<Peak> newest = large.subList(0, Recurrence.currentEvents(ages));
+        List<Peak> newest = large.subList(0, Recurrence.countEventsInCurrentSeries(ages));
         long median = newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2];
         return new Peak(newest.getLast().atNanos, Math.min(size, median));
       }

@@ -12,7 +12,7 @@ public final class QuorumDistance {
   /// The round-trip time to the slowest voter in this member's nearest connected quorum. Returns 0
   /// if the member is a quorum by itself, or if too few voters are connected.
   public static long roundTripNanos(ConfState conf, long memberId, List<LinkTelemetry> links) {
-    int needed = Quorum.of(conf.voters().size()) - (conf.isVoter(memberId) ? 1 : 0);
+    int needed = Quorum.sizeFor(conf.voters().size()) - (conf.isVoter(memberId) ? 1 : 0);
     double[] nearest =
         links.stream()
             .filter(link ->

@@ -53,7 +53,7 @@ public final class RunQueueMeter {
     }
     triedNanos = OptionalLong.of(nowNanos);
     Optional<Reading> before = last;
-    last = read(nowNanos);
+    last = readSchedstat(nowNanos);
     available = last.isPresent();
     if (last.isPresent() && before.isPresent()) {
       long waited = Math.min(lateNanos, last.get().waitedNanos - before.get().waitedNanos);
@@ -61,10 +61,10 @@ public final class RunQueueMeter {
       stoppedNanos +=
           paused && !waits.isSettling() ? Math.min(STOP_NANOS_MAX, lateNanos - waited) : 0;
     }
-    last.ifPresent(this::sample);
+    last.ifPresent(this::recordSample);
   }
 
-  private void sample(Reading now) {
+  private void recordSample(Reading now) {
     if (!samples.isEmpty() && now.atNanos - samples.getLast().atNanos < SAMPLE_NANOS) {
       return;
     }
@@ -77,7 +77,7 @@ public final class RunQueueMeter {
     samples.add(new Sample(now.atNanos, now.waitedNanos, stoppedNanos));
   }
 
-  private Optional<Reading> read(long nowNanos) {
+  private Optional<Reading> readSchedstat(long nowNanos) {
     try {
       String[] fields = new String(files.read(SCHEDSTAT), US_ASCII).strip().split(" ", -1);
       // A kernel that keeps no statistics reports zeros.
@@ -94,12 +94,12 @@ public final class RunQueueMeter {
   }
 
   /// The part of each pause that was spent waiting for a CPU. Empty if the kernel does not report it.
-  public Optional<Peaks> waits(long nowNanos) {
+  public Optional<Peaks> cpuWaitPeaks(long nowNanos) {
     return available ? Optional.of(waits.summary(nowNanos)) : Optional.empty();
   }
 
   /// The share of the last 30 s that was spent waiting for a CPU.
-  public double share() {
+  public double cpuWaitShare() {
     return share;
   }
 

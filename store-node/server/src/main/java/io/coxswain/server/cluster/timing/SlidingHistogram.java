@@ -43,7 +43,7 @@ public final class SlidingHistogram {
   }
 
   /// One hour in slots of five minutes.
-  public static SlidingHistogram ofAnHour(Clock clock) {
+  public static SlidingHistogram withOneHourWindow(Clock clock) {
     return new SlidingHistogram(clock, 300_000_000_000L, 13);
   }
 
@@ -58,20 +58,20 @@ public final class SlidingHistogram {
   }
 
   /// Summarizes the whole window.
-  public Figures figures() {
-    return figures(slots.length);
+  public Figures summarize() {
+    return summarize(slots.length);
   }
 
   /// Summarizes the newest slots.
   ///
   /// @param newest the number of slots, including the one being filled
-  public synchronized Figures figures(int newest) {
+  public synchronized Figures summarize(int newest) {
     rotate();
     Slot sum = new Slot();
     for (int back = 0; back < Math.min(newest, slots.length); back++) {
       sum.add(slots[Math.floorMod(current - back, slots.length)]);
     }
-    return sum.figures();
+    return sum.summarize();
   }
 
   private void rotate() {
@@ -150,7 +150,7 @@ public final class SlidingHistogram {
       }
     }
 
-    Figures figures() {
+    Figures summarize() {
       return samples == 0
           ? Figures.NONE
           : new Figures(

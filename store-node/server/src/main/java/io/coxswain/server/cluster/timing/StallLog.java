@@ -55,13 +55,13 @@ public final class StallLog {
   /// Called on the leader when a follower responds.
   ///
   /// @param lateNanos how long the quorum's response is overdue; negative if it is not due yet
-  void onContact(long nowNanos, long lateNanos) {
+  void onFollowerResponse(long nowNanos, long lateNanos) {
     dueNanos = nowNanos - lateNanos;
     inContact = true;
   }
 
   /// Called when a quorum responds after a delay.
-  void onGapEnded(long nowNanos, long delayNanos) {
+  void onQuorumResponse(long nowNanos, long delayNanos) {
     if (delayNanos >= STALL_NANOS_MIN) {
       boolean paused = wasPaused(nowNanos, delayNanos);
       record(new Stall(paused ? Kind.LEADER_PAUSE : Kind.QUORUM_GAP, nowNanos, delayNanos));
@@ -69,7 +69,7 @@ public final class StallLog {
   }
 
   /// Called when the role, term or leader changes.
-  public void onRole(Ready.RoleChange change, long nowNanos) {
+  public void onRoleChange(Ready.RoleChange change, long nowNanos) {
     if (inContact && change.role() != RoleKind.LEADER) {
       inContact = false;
       stepDownCause =

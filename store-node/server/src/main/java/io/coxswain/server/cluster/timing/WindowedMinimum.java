@@ -33,12 +33,12 @@ final class WindowedMinimum {
   }
 
   /// How many seconds of the window have a sample.
-  int seconds() {
+  int sampledSeconds() {
     return seconds;
   }
 
-  /// @param rank 0 for the smallest per-second minimum; must be less than [#seconds()]
-  long smallest(int rank) {
+  /// @param rank 0 for the smallest per-second minimum; must be less than [#sampledSeconds()]
+  long nthSmallest(int rank) {
     if (!isSorted) {
       System.arraycopy(minima, 0, sorted, 0, seconds);
       Arrays.sort(sorted, 0, seconds);

@@ -58,7 +58,7 @@ final class LeaderMoves {
     List<Long> caughtUp =
         tieBreaker
             ? votersCaughtUpTo(status, status.commit())
-            : wellConnected(votersCaughtUpTo(status, commitBefore));
+            : filterEligibleVoters(votersCaughtUpTo(status, commitBefore));
     commitBefore = status.commit();
     if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
       return;
@@ -77,7 +77,7 @@ final class LeaderMoves {
 
   /// Removes the voters that the health check marks as ineligible to lead. A transfer to one of
   /// them would undo the health check's own transfer to the best-connected voter.
-  private List<Long> wellConnected(List<Long> voters) {
+  private List<Long> filterEligibleVoters(List<Long> voters) {
     List<Long> ineligible = health.get().getIneligibleIdsList();
     return voters.stream().filter(id -> !ineligible.contains(id)).toList();
   }
@@ -101,7 +101,7 @@ final class LeaderMoves {
             .map(peer -> candidate(status, peer.getKey(), peer.getValue()))
             .toList();
     Optional<Long> successor =
-        Fitness.successor(
+        Fitness.chooseSuccessor(
             cluster,
             ineligible,
             candidates,
@@ -124,7 +124,7 @@ final class LeaderMoves {
     }
     Optional<Long> successor =
         new LeaderPlacement(cluster, assessment.getUnfitIdsList())
-            .successor(assessment.getPlacement(), caughtUp);
+            .chooseSuccessor(assessment.getPlacement(), caughtUp);
     successor.ifPresent(id ->
         LOG.atInfo()
             .addKeyValue("member", MemberId.format(id))

@@ -70,7 +70,7 @@ public final class OwnTelemetry {
             .setDisk(meters.disk().telemetry(nowNanos))
             .setHost(
                 meters.host().telemetry(nowNanos).toBuilder()
-                    .setRunQueueShare(runQueue.share())
+                    .setRunQueueShare(runQueue.cpuWaitShare())
                     .setStoppedShare(runQueue.stoppedShare()))
             .setPauses(meters.pauses().peaks(nowNanos))
             .setContactDelays(meters.contact().delays(nowNanos))
@@ -85,8 +85,8 @@ public final class OwnTelemetry {
                     isSettling,
                     nowNanos));
     new TreeMap<>(links.get()).values().forEach(link -> own.addLinks(link.telemetry()));
-    runQueue.waits(nowNanos).ifPresent(own::setCpuWaits);
-    writes.ifPresent(meter -> own.setWritesPerSecond(meter.perSecond(nowNanos)));
+    runQueue.cpuWaitPeaks(nowNanos).ifPresent(own::setCpuWaits);
+    writes.ifPresent(meter -> own.setWritesPerSecond(meter.sampleWritesPerSecond(nowNanos)));
     spaceAlarm.get().ifPresent(own::setSpaceAlarm);
     return own;
   }

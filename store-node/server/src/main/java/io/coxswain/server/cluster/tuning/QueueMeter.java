@@ -38,7 +38,7 @@ public final class QueueMeter {
 
   QueueTelemetry read(
       boolean hasLeader, long queuedNanos, long applyNanos, boolean isSettling, long nowNanos) {
-    long writeNanos = Math.max(scheduler.oldestNanos(), proposed.oldestNanos(nowNanos));
+    long writeNanos = Math.max(scheduler.oldestWaitNanos(), proposed.longestWaitNanos(nowNanos));
     int writes = scheduler.queueLength() + proposed.size();
     boolean many = writes >= Findings.MANY_WRITES && hasLeader;
     if (!isSettling) {

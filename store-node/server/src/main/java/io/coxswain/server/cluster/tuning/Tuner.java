@@ -114,7 +114,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   }
 
   /// Accepts a peer's assessment and returns this member's telemetry. Thread-safe.
-  public Telemetry exchange(long from, Assessment theirs) {
+  public Telemetry exchangeTelemetry(long from, Assessment theirs) {
     own.offer(new Told(from, theirs));
     return telemetry;
   }
@@ -135,15 +135,15 @@ public final class Tuner implements Lane<Tuner.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Described(RaftStatus status, long askedNanos) -> runRound(status, askedNanos);
-      case Answered(long from, long askedNanos, Telemetry theirs) -> {
-        others.add(from, askedNanos, theirs);
-        publish(assessment, theirs.getPolicy());
+      case Described(RaftStatus status, long requestedNanos) -> runRound(status, requestedNanos);
+      case Answered(long from, long requestedNanos, Telemetry theirs) -> {
+        others.add(from, requestedNanos, theirs);
+        publishAssessment(assessment, theirs.getPolicy());
       }
       case Told(long from, Assessment theirs) ->
-          publish(from == member.view().get().leader() ? theirs : assessment, theirs.getPolicy());
+          publishAssessment(from == member.view().get().leader() ? theirs : assessment, theirs.getPolicy());
       case SetPolicy(TimingPolicy policy, CompletableFuture<Void> done) -> {
-        publish(
+        publishAssessment(
             assessment,
             policy.toBuilder().setVersion(assessment.getPolicy().getVersion() + 1).build());
         done.complete(null);
@@ -190,7 +190,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     }
   }
 
-  private void runRound(RaftStatus status, long askedNanos) {
+  private void runRound(RaftStatus status, long requestedNanos) {
     statusRequested = false;
     long now = clock.nanoTime();
     // Cap the elapsed time, because this member observed nothing while it was paused.
@@ -199,7 +199,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     telemetry =
         member
             .measured()
-            .read(status, now - askedNanos, now)
+            .read(status, now - requestedNanos, now)
             .setPolicy(assessment.getPolicy())
             .build();
     history.record(status, telemetry, assessment.getChange());
@@ -214,7 +214,7 @@ public final class Tuner implements Lane<Tuner.Event> {
         QuorumDistance.roundTripNanos(status.conf(), status.id(), telemetry.getLinksList()),
         status.timing().current());
     if (status.role() == RoleKind.LEADER || status.leader() == MemberId.NONE) {
-      assess(status, elapsed, now);
+      assessCluster(status, elapsed, now);
       telemetry.getLinksList().stream()
           .filter(LinkTelemetry::getConnected)
           .forEach(link -> requestTelemetry(link.getMemberId(), now));
@@ -241,7 +241,7 @@ public final class Tuner implements Lane<Tuner.Event> {
         + Math.round(farthest * 1e6);
   }
 
-  private void assess(RaftStatus status, long elapsedNanos, long nowNanos) {
+  private void assessCluster(RaftStatus status, long elapsedNanos, long nowNanos) {
     ClusterTelemetry cluster =
         others.combineWith(telemetry, status, member.members().get(), nowNanos);
     boolean settling = cluster.voters().stream().anyMatch(cluster::isSettling);
@@ -262,7 +262,7 @@ public final class Tuner implements Lane<Tuner.Event> {
                 NANOSECONDS.toMillis(elapsedNanos),
                 clock.wallMillis())
             .assess(assessment);
-    publish(result.assessment(), assessment.getPolicy());
+    publishAssessment(result.assessment(), assessment.getPolicy());
     result
         .change()
         .ifPresent(to -> actions.proposeTiming(status, to, assessment.getChange().getReason()));
@@ -274,18 +274,18 @@ public final class Tuner implements Lane<Tuner.Event> {
     var _ =
         member
             .peers()
-            .telemetry(peer, assessment)
+            .exchangeTelemetry(peer, assessment)
             .thenAccept(theirs -> own.offer(new Answered(peer, nowNanos, theirs)));
   }
 
   /// @param received a received policy, which replaces the current one if it is newer and valid
-  private void publish(Assessment next, TimingPolicy received) {
+  private void publishAssessment(Assessment next, TimingPolicy received) {
     Assessment before = assessment;
     boolean newer = received.getVersion() > before.getPolicy().getVersion() && isValid(received);
     assessment = next.toBuilder().setPolicy(newer ? received : before.getPolicy()).build();
     actions.setIneligibleVoters(
         Stream.concat(next.getUnfitIdsList().stream(), tieBreakers().stream()).distinct().toList());
-    FindingLog.changes(Findings.of(before), Findings.of(next));
+    FindingLog.logChanges(Findings.of(before), Findings.of(next));
   }
 
   private static boolean isValid(TimingPolicy policy) {

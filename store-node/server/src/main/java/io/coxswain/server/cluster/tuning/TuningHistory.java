@@ -65,7 +65,7 @@ public final class TuningHistory {
     sample.setDurationMillis(sample.getDurationMillis() + millis(now - recordedNanos));
     recordedNanos = now;
 
-    float pause = (float) meters.pauses().takeLongestNanos() / 1e6f;
+    float pause = (float) meters.pauses().getAndResetLongestNanos() / 1e6f;
     sample.setPauseMillis(Math.max(sample.getPauseMillis(), pause));
     long fsyncNanos =
         Math.max(meters.disk().takeLongestSyncNanos(), meters.disk().oldestUnsyncedNanos());

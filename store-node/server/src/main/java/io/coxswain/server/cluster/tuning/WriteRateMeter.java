@@ -22,7 +22,7 @@ public final class WriteRateMeter {
   }
 
   /// Takes a sample and returns the rate. Call it once per round.
-  double perSecond(long nowNanos) {
+  double sampleWritesPerSecond(long nowNanos) {
     Sample now = new Sample(nowNanos, writes.getAsLong());
     samples.addLast(now);
     while (nowNanos - samples.getFirst().nanos() > WINDOW_NANOS) {

@@ -32,7 +32,7 @@ public record AdminBackend(
     Supplier<CompletableFuture<RaftStatus>> raft,
     LongSupplier appliedIndex,
     Supplier<List<Link>> links,
-    Meters measured,
+    Meters meters,
     Membership membership,
     Leadership leadership,
     Timings timings,

@@ -68,7 +68,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void describe(DescribeRequest request, StreamObserver<DescribeResponse> client) {
-    Answers.send(client, backend.raft().get().thenApply(description::of));
+    Answers.send(client, backend.raft().get().thenApply(description::buildResponse));
   }
 
   @Override
@@ -99,7 +99,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     Timing next = parseRequest(request);
     Optional<String> rejection = backend.timings().rejectionReason(next);
     if (rejection.isPresent()) {
-      return failed(Status.FAILED_PRECONDITION, rejection.get());
+      return failedFuture(Status.FAILED_PRECONDITION, rejection.get());
     }
     return backend
         .timings()
@@ -151,7 +151,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
               try {
                 return backend.timings().setPolicy(request.getPolicy());
               } catch (IllegalArgumentException invalid) {
-                return failed(Status.INVALID_ARGUMENT, String.valueOf(invalid.getMessage()));
+                return failedFuture(Status.INVALID_ARGUMENT, String.valueOf(invalid.getMessage()));
               }
             })
             .thenApply(_ -> SetTimingPolicyResponse.getDefaultInstance()));
@@ -170,7 +170,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
                         toChange(request), OptionalLong.of(request.getExpectedMembershipIndex())))
             .thenApply(result ->
                 ChangeMembershipResponse.newBuilder()
-                    .setMembership(Description.membership(result.after()))
+                    .setMembership(Description.membershipStatus(result.after()))
                     .setMemberId(result.subject().id())
                     .build()));
   }
@@ -279,10 +279,10 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void readCoordination(
       ReadCoordinationRequest request, StreamObserver<ReadCoordinationResponse> client) {
-    Answers.send(client, backend.coordination().read().thenCompose(this::withTerm));
+    Answers.send(client, backend.coordination().read().thenCompose(this::toCoordinationResponse));
   }
 
-  private CompletableFuture<ReadCoordinationResponse> withTerm(CoordinationRecord record) {
+  private CompletableFuture<ReadCoordinationResponse> toCoordinationResponse(CoordinationRecord record) {
     return backend
         .raft()
         .get()
@@ -305,7 +305,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     ServerCallStreamObserver<WatchLeaderResponse> call =
         (ServerCallStreamObserver<WatchLeaderResponse>) client;
     LeaderNotices notices = new LeaderNotices(call, backend.identity().memberId());
-    call.setOnCancelHandler(backend.leaders().listen(notices::publish));
+    call.setOnCancelHandler(backend.leaders().subscribe(notices::publish));
     notices.publish(backend.leaders().latest());
   }
 
@@ -322,7 +322,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         });
   }
 
-  private static <T> CompletableFuture<T> failed(Status status, String why) {
-    return CompletableFuture.failedFuture(status.withDescription(why).asRuntimeException());
+  private static <T> CompletableFuture<T> failedFuture(Status status, String reason) {
+    return CompletableFuture.failedFuture(status.withDescription(reason).asRuntimeException());
   }
 }

@@ -37,13 +37,13 @@ final class AuthDescription {
                           auth.rolesOf(name).stream().map(ByteString::toStringUtf8).toList())));
     }
     for (String name : auth.roles().getRolesList()) {
-      role(auth, name).ifPresent(response::addRoles);
+      describeRole(auth, name).ifPresent(response::addRoles);
     }
     return response.build();
   }
 
   /// Returns empty if the role was deleted concurrently.
-  private static Optional<Role> role(AuthReads auth, String name) {
+  private static Optional<Role> describeRole(AuthReads auth, String name) {
     try {
       return Optional.of(
           Role.newBuilder()

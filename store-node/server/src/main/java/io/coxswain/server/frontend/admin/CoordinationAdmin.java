@@ -13,16 +13,16 @@ import java.util.function.Supplier;
 
 /// Reads and updates the coordination record for [AdminService].
 ///
-/// @param applied supplies the record as of this member's applied index
+/// @param appliedRecord supplies the record as of this member's applied index
 public record CoordinationAdmin(
     Proposals proposals,
     Reads reads,
     Supplier<FeatureLevel> level,
-    Supplier<CoordinationRecord> applied) {
+    Supplier<CoordinationRecord> appliedRecord) {
   private static final int CONTENT_BYTES_MAX = 256 << 10;
 
   CompletableFuture<CoordinationRecord> read() {
-    return reads.linearizable().thenApply(_ -> applied.get());
+    return reads.awaitReadIndex().thenApply(_ -> appliedRecord.get());
   }
 
   /// @throws IllegalArgumentException if the content is too large
@@ -38,7 +38,7 @@ public record CoordinationAdmin(
   }
 
   private boolean isSupported() {
-    return !level.get().isBelow(RequestKind.COORDINATION.level());
+    return !level.get().isBelow(RequestKind.COORDINATION.requiredLevel());
   }
 
   private CompletableFuture<UpdateCoordinationResponse> propose(UpdateCoordinationRequest request) {

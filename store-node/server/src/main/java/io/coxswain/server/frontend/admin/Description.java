@@ -29,23 +29,23 @@ final class Description {
     this.backend = backend;
   }
 
-  DescribeResponse of(RaftStatus raft) {
+  DescribeResponse buildResponse(RaftStatus raft) {
     DescribeResponse.Builder response = DescribeResponse.newBuilder();
-    CoordinationRecord coordination = backend.coordination().applied().get();
+    CoordinationRecord coordination = backend.coordination().appliedRecord().get();
     if (coordination.getVersion() != 0) {
       response.setCoordination(coordination);
     }
     return response
         .setIdentity(identity())
-        .setRaft(raft(raft))
+        .setRaft(raftStatus(raft))
         .addAllLinks(backend.links().get())
-        .setDisk(disk())
-        .setPause(pause())
+        .setDisk(diskStatus())
+        .setPause(pauseStatus())
         .setTelemetry(backend.timings().telemetry())
         .setAssessment(backend.timings().assessment())
         .setHealth(backend.health().get())
-        .setTiming(timing(raft))
-        .setMembership(membership(backend.membership().current(), raft))
+        .setTiming(timingStatus(raft))
+        .setMembership(membershipStatus(backend.membership().current(), raft))
         .setSpace(backend.space().status())
         .setAuth(AuthDescription.summary(backend.auth().get()))
         .setTenants(backend.tenants().tenants().get().all().size())
@@ -72,13 +72,13 @@ final class Description {
         .setVersion(own.version())
         .setApiVersion(ApiVersion.SERVER)
         .setUptimeNanos(backend.clock().nanoTime() - own.startNanos())
-        .setWarmingUp(backend.measured().warmingUp().get())
+        .setWarmingUp(backend.meters().warmingUp().get())
         .setFeatureLevel(FeatureLevel.HIGHEST.number())
         .setClusterFeatureLevel(backend.featureLevel().get().number())
         .build();
   }
 
-  private io.coxswain.api.admin.RaftStatus raft(RaftStatus status) {
+  private io.coxswain.api.admin.RaftStatus raftStatus(RaftStatus status) {
     var raft =
         io.coxswain.api.admin.RaftStatus.newBuilder()
             .setRole(
@@ -97,11 +97,11 @@ final class Description {
             .setLastTerm(status.lastTerm())
             .setLearner(status.conf().isLearner(status.id()))
             .setTransferTargetId(status.transferee());
-    status.progress().forEach((id, peer) -> raft.addProgress(progress(id, peer)));
+    status.progress().forEach((id, peer) -> raft.addProgress(peerProgress(id, peer)));
     return raft.build();
   }
 
-  private static PeerProgress progress(long id, RaftStatus.PeerProgress peer) {
+  private static PeerProgress peerProgress(long id, RaftStatus.PeerProgress peer) {
     return PeerProgress.newBuilder()
         .setMemberId(id)
         .setMatchIndex(peer.match())
@@ -118,20 +118,20 @@ final class Description {
         .build();
   }
 
-  private DiskStatus disk() {
-    Figures syncs = backend.measured().disk().figures();
+  private DiskStatus diskStatus() {
+    Figures syncs = backend.meters().disk().fsyncStats();
     return DiskStatus.newBuilder()
         .setFsyncSamples(syncs.samples())
         .setFsyncP50Nanos(syncs.p50Nanos())
         .setFsyncP99Nanos(syncs.p99Nanos())
         .setFsyncP999Nanos(syncs.p999Nanos())
         .setFsyncMaxNanos(syncs.maxNanos())
-        .setOldestUnsyncedNanos(backend.measured().disk().oldestUnsyncedNanos())
+        .setOldestUnsyncedNanos(backend.meters().disk().oldestUnsyncedNanos())
         .build();
   }
 
-  private PauseStatus pause() {
-    Figures pauses = backend.measured().pauses().figures();
+  private PauseStatus pauseStatus() {
+    Figures pauses = backend.meters().pauses().pauseStats();
     return PauseStatus.newBuilder()
         .setSamples(pauses.samples())
         .setP50Nanos(pauses.p50Nanos())
@@ -142,8 +142,8 @@ final class Description {
         .build();
   }
 
-  private TimingStatus timing(RaftStatus status) {
-    Figures gaps = backend.measured().contact().figures();
+  private TimingStatus timingStatus(RaftStatus status) {
+    Figures gaps = backend.meters().contact().peakStats();
     TimingStatus.Builder timing =
         TimingStatus.newBuilder()
             .setCurrent(ReplayStarts.toWire(status.timing().current()))
@@ -152,29 +152,29 @@ final class Description {
             .setContactGap(
                 ContactGap.newBuilder()
                     .setSamples(gaps.samples())
-                    .setNowNanos(backend.measured().contact().currentGapNanos())
+                    .setNowNanos(backend.meters().contact().currentGapNanos())
                     .setP99Nanos(gaps.p99Nanos())
                     .setP999Nanos(gaps.p999Nanos())
                     .setMaxNanos(gaps.maxNanos()));
     status
         .progress()
-        .forEach((id, peer) -> timing.addAcknowledged(acknowledged(id, peer.timingEpoch())));
+        .forEach((id, peer) -> timing.addAcknowledged(epochAcknowledgement(id, peer.timingEpoch())));
     return timing
-        .addAcknowledged(acknowledged(status.id(), status.timing().current().epoch()))
+        .addAcknowledged(epochAcknowledgement(status.id(), status.timing().current().epoch()))
         .build();
   }
 
-  private static EpochAcknowledgement acknowledged(long id, long epoch) {
+  private static EpochAcknowledgement epochAcknowledgement(long id, long epoch) {
     return EpochAcknowledgement.newBuilder().setMemberId(id).setEpoch(epoch).build();
   }
 
-  private static MembershipStatus membership(Membership.Snapshot list, RaftStatus status) {
-    return membership(list)
+  private static MembershipStatus membershipStatus(Membership.Snapshot list, RaftStatus status) {
+    return membershipStatus(list)
         .setChangePending(list.membershipIndex() < status.conf().index())
         .build();
   }
 
-  static MembershipStatus.Builder membership(Membership.Snapshot list) {
+  static MembershipStatus.Builder membershipStatus(Membership.Snapshot list) {
     MembershipStatus.Builder membership =
         MembershipStatus.newBuilder()
             .setMembershipIndex(list.membershipIndex())

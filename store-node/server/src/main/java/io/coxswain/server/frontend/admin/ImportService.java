@@ -36,7 +36,7 @@ public final class ImportService extends ImportGrpc.ImportImplBase {
         client,
         () ->
             proposals
-                .propose(RequestKind.IMPORT, ImportGate.admit(request))
+                .propose(RequestKind.IMPORT, ImportGate.validateAndTruncate(request))
                 .thenApply(applied ->
                     ((ImportResponse) applied.response())
                         .toBuilder().setClusterId(clusterId).build()));

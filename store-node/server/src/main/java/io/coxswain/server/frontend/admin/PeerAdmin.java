@@ -56,7 +56,7 @@ public final class PeerAdmin {
   ///
   /// @param caughtUp completes when the member has caught up; until then only `Describe` is served,
   ///     as on the client port
-  public void open(ServerServiceDefinition admin, Future<?> caughtUp) {
+  public void startServing(ServerServiceDefinition admin, Future<?> caughtUp) {
     started = new Started(admin, caughtUp);
   }
 

@@ -49,7 +49,7 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
   }
 
   private CompletableFuture<StandbyStatus> currentStatus() {
-    return reads.linearizable().thenApply(_ -> readStatus());
+    return reads.awaitReadIndex().thenApply(_ -> readStatus());
   }
 
   private StandbyStatus readStatus() {
@@ -65,7 +65,7 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
     Answers.sendIfValid(
         client,
         () ->
-            StandbyChanges.restrictTo(level.get(), StandbyChanges.admit(request))
+            StandbyChanges.restrictToLevel(level.get(), StandbyChanges.prepareForProposal(request))
                 .map(this::propose)
                 .orElseGet(this::currentStatus));
   }

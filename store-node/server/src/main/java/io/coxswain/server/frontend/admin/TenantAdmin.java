@@ -38,11 +38,11 @@ public record TenantAdmin(
     try {
       tenant = TenantRules.validate(request.getTenant());
     } catch (IllegalArgumentException invalid) {
-      return rejected(invalid);
+      return failWithInvalidArgument(invalid);
     }
     return propose(TenantChange.newBuilder().setPut(tenant).build())
         .thenApply(result -> {
-          require(result.getConflict().isEmpty(), result.getConflict());
+          checkPrecondition(result.getConflict().isEmpty(), result.getConflict());
           return PutTenantResponse.getDefaultInstance();
         });
   }
@@ -51,7 +51,7 @@ public record TenantAdmin(
     try {
       TenantRules.validateName(request.getName());
     } catch (IllegalArgumentException invalid) {
-      return rejected(invalid);
+      return failWithInvalidArgument(invalid);
     }
     return propose(TenantChange.newBuilder().setDelete(request.getName()).build())
         .thenApply(
@@ -60,7 +60,7 @@ public record TenantAdmin(
 
   CompletableFuture<ListTenantsResponse> list(ListTenantsRequest request) {
     CompletableFuture<Void> current =
-        request.getSerializable() ? CompletableFuture.completedFuture(null) : reads.linearizable();
+        request.getSerializable() ? CompletableFuture.completedFuture(null) : reads.awaitReadIndex();
     return current.thenApply(
         _ -> ListTenantsResponse.newBuilder().addAllTenants(report.get()).build());
   }
@@ -69,13 +69,13 @@ public record TenantAdmin(
   /// level was just raised through another member.
   private CompletableFuture<TenantChangeResult> propose(TenantChange change) {
     return reads
-        .linearizable()
+        .awaitReadIndex()
         .thenCompose(_ -> {
-          require(
-              !level.get().isBelow(RequestKind.TENANT.level()),
+          checkPrecondition(
+              !level.get().isBelow(RequestKind.TENANT.requiredLevel()),
               "tenants need feature level 2, and the cluster is at level 1; upgrade all members,"
                   + " then raise the level (docs/upgrade.md)");
-          require(
+          checkPrecondition(
               role.get() != ClusterRole.IMPORTING,
               "tenants cannot be changed during an import; retry after the switchover");
           role.get().requirePrimary();
@@ -84,13 +84,13 @@ public record TenantAdmin(
         .thenApply(applied -> (TenantChangeResult) applied.response());
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw Status.FAILED_PRECONDITION.withDescription(otherwise).asRuntimeException();
+  private static void checkPrecondition(boolean condition, String message) {
+    if (!condition) {
+      throw Status.FAILED_PRECONDITION.withDescription(message).asRuntimeException();
     }
   }
 
-  private static <T> CompletableFuture<T> rejected(IllegalArgumentException invalid) {
+  private static <T> CompletableFuture<T> failWithInvalidArgument(IllegalArgumentException invalid) {
     return CompletableFuture.failedFuture(
         Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asRuntimeException());
   }

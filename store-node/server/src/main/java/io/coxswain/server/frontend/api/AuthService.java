@@ -134,7 +134,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         client,
         logins.logIn(currentCall(), request, scheduledProposals()),
         token ->
-            AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build());
+            AuthenticateResponse.newBuilder().setHeader(headers.atCurrentRevision()).setToken(token).build());
   }
 
   /// Adds a user. A password hash in the request is ignored.
@@ -261,7 +261,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     PasswordCall call = currentCall();
     write(
         client,
-        access.ifAllowed(
+        access.runIfAuthorized(
             caller,
             request.apply(""),
             () ->
@@ -276,11 +276,11 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     replies.reply(
         client,
-        RequestFailed.attempt(reads::linearizable),
+        RequestFailed.catchRejection(reads::awaitReadIndex),
         () ->
-            RequestFailed.attempt(() -> {
-              access.require(caller, request);
-              R response = withHeader(query.apply(auth.get()), headers.now());
+            RequestFailed.catchRejection(() -> {
+              access.requireAuthorized(caller, request);
+              R response = withHeader(query.apply(auth.get()), headers.atCurrentRevision());
               return answers.buildWithinBudget(
                   response.getSerializedSize(),
                   call,

@@ -154,8 +154,8 @@ public final class ClientApi {
   }
 
   /// Returns `coxswain.admin.v1.Usage`, which reports on the calls to [#services()]. The caller
-  /// must protect it with [#guard].
-  public ServerServiceDefinition usage() {
+  /// must protect it with [#withAuthorization].
+  public ServerServiceDefinition usageService() {
     return usage.bindService();
   }
 
@@ -167,7 +167,7 @@ public final class ClientApi {
   /// Adds authorization to a service that is not one of [#services()]. Calls that require the root
   /// role wait until this member has caught up, so that its users and roles are current. Other
   /// calls start immediately.
-  public ServerServiceDefinition guard(ServerServiceDefinition service) {
+  public ServerServiceDefinition withAuthorization(ServerServiceDefinition service) {
     ServerServiceDefinition.Builder guarded =
         ServerServiceDefinition.builder(service.getServiceDescriptor());
     ServerServiceDefinition immediate = ServerInterceptors.intercept(service, callers);
@@ -203,7 +203,7 @@ public final class ClientApi {
   ///
   /// @param onStall aborts the response if the client does not read it
   /// @return a future that fails if the memory is not granted in time
-  public CompletableFuture<ResponsePermit> responsePermit(
+  public CompletableFuture<ResponsePermit> acquireResponsePermit(
       Holder holder, long bytes, Runnable onStall) {
     return responseBudget
         .queueFor(bytes)
@@ -229,7 +229,7 @@ public final class ClientApi {
 
   /// Releases the queued writes of paced users, up to each user's allowance.
   public void releasePacedWrites() {
-    scheduled.releasePaced();
+    scheduled.releasePacedWrites();
   }
 
   private static ServerServiceDefinition withChunkedResponses(
@@ -250,6 +250,6 @@ public final class ClientApi {
   /// been known for three election timeouts. etcd waits that long because reopening streams costs
   /// much more than rejecting new ones.
   public void endStreamsThatRequireLeader() {
-    leaderRequired.endAll();
+    leaderRequired.closeStreams();
   }
 }

@@ -46,7 +46,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> client) {
     replies.reply(
         client,
-        change(() ->
+        changeMembership(() ->
             new Change.Add(PeerUrls.validate(request.getPeerURLsList()), request.getIsLearner())),
         result ->
             MemberAddResponse.newBuilder()
@@ -61,7 +61,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
       MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> client) {
     replies.reply(
         client,
-        change(() -> new Change.Remove(request.getID())),
+        changeMembership(() -> new Change.Remove(request.getID())),
         result ->
             MemberRemoveResponse.newBuilder()
                 .setHeader(headers.withoutRevision())
@@ -74,7 +74,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
       MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> client) {
     replies.reply(
         client,
-        change(() ->
+        changeMembership(() ->
             new Change.UpdatePeerUrls(
                 request.getID(), PeerUrls.validate(request.getPeerURLsList()))),
         result ->
@@ -89,7 +89,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
       MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> client) {
     replies.reply(
         client,
-        change(() -> new Change.Promote(request.getID())),
+        changeMembership(() -> new Change.Promote(request.getID())),
         result ->
             MemberPromoteResponse.newBuilder()
                 .setHeader(headers.withoutRevision())
@@ -100,9 +100,9 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   @Override
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
     CompletableFuture<Void> readable =
-        RequestFailed.attempt(() ->
+        RequestFailed.catchRejection(() ->
             request.getLinearizable()
-                ? reads.linearizable()
+                ? reads.awaitReadIndex()
                 : CompletableFuture.completedFuture(null));
     replies.reply(
         client,
@@ -114,8 +114,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .build());
   }
 
-  private CompletableFuture<Result> change(Supplier<Change> change) {
-    return RequestFailed.attempt(() -> membership.change(change.get(), OptionalLong.empty()));
+  private CompletableFuture<Result> changeMembership(Supplier<Change> change) {
+    return RequestFailed.catchRejection(() -> membership.change(change.get(), OptionalLong.empty()));
   }
 
   static List<Member> toWire(Membership.Snapshot snapshot) {

@@ -68,10 +68,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     this.client = client;
     client.disableAutoRequest();
     client.setOnReadyThreshold(1);
-    client.setOnReadyHandler(this::proceed);
+    client.setOnReadyHandler(this::sendResponsesAndRequestNext);
     client.setOnCancelHandler(this::close);
     client.setOnCloseHandler(this::close);
-    proceed();
+    sendResponsesAndRequestNext();
   }
 
   @Override
@@ -82,18 +82,18 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     }
     // Build the header before renewing, so that the response cannot carry a revision at which the
     // lease is already revoked (etcd lease.go).
-    ResponseHeader header = headers.now();
+    ResponseHeader header = headers.atCurrentRevision();
     // Copy only the ID, so that a waiting renewal does not retain the request's unknown protobuf
     // fields, which can be large.
     LeaseKeepAliveRequest known = LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build();
     CompletableFuture<Long> seconds =
-        RequestFailed.attempt(
-            () -> access.ifAllowed(caller, known, () -> renew.apply(known.getID())));
+        RequestFailed.catchRejection(
+            () -> access.runIfAuthorized(caller, known, () -> renew.apply(known.getID())));
     renewals.add(new Renewal(request.getID(), header, seconds));
     if (!seconds.isDone()) {
-      replies.whenCompleteOnLoop(seconds, (_, _) -> proceed());
+      replies.whenCompleteOnLoop(seconds, (_, _) -> sendResponsesAndRequestNext());
     }
-    proceed();
+    sendResponsesAndRequestNext();
   }
 
   @Override
@@ -104,10 +104,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   @Override
   public void onCompleted() {
     clientDone = true;
-    proceed();
+    sendResponsesAndRequestNext();
   }
 
-  private void proceed() {
+  private void sendResponsesAndRequestNext() {
     while (!renewals.isEmpty() && renewals.element().seconds().isDone()) {
       respond(renewals.remove());
     }
@@ -141,7 +141,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void requestNext() {
     int needed = renewals.size();
     if (borrowed > needed) {
-      pool.reduceTo(holder, this, needed);
+      pool.reduceBorrowedTo(holder, this, needed);
       borrowed = needed;
     } else if (!requested
         && borrowed < needed
@@ -158,7 +158,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void close() {
     closed = true;
     renewals.clear();
-    pool.reduceTo(holder, this, 0);
+    pool.reduceBorrowedTo(holder, this, 0);
     borrowed = 0;
   }
 }

@@ -76,7 +76,7 @@ final class KvService extends KVGrpc.KVImplBase {
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.limits = limits;
-    this.times = writes.times();
+    this.times = writes.requestTimes();
     this.responseBudget = responseBudget;
     this.ranges = new RangeAnswers(backend.kv(), headers, responseBudget, replies.loops());
     this.txns = txns;
@@ -87,8 +87,8 @@ final class KvService extends KVGrpc.KVImplBase {
     CallerIdentity caller = CallerIdentity.current();
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     CompletableFuture<Void> readable =
-        RequestFailed.attempt(() -> {
-          refuseOnLearner(request);
+        RequestFailed.catchRejection(() -> {
+          rejectIfLinearizableOnLearner(request);
           RequestChecks.checkRange(request);
           return whenReadable(request);
         });
@@ -106,7 +106,7 @@ final class KvService extends KVGrpc.KVImplBase {
   public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> client) {
     CallerIdentity caller = CallerIdentity.current();
     CompletableFuture<Void> readable =
-        RequestFailed.attempt(() -> {
+        RequestFailed.catchRejection(() -> {
           RequestChecks.checkRangeStream(request);
           return whenReadable(request);
         });
@@ -114,8 +114,8 @@ final class KvService extends KVGrpc.KVImplBase {
         new RangeChunks(
             kv,
             request,
-            () -> access.require(caller, request),
-            headers::at,
+            () -> access.requireAuthorized(caller, request),
+            headers::atRevision,
             responseBudget,
             replies,
             ChunkedResponses.current(),
@@ -180,7 +180,7 @@ final class KvService extends KVGrpc.KVImplBase {
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
     replies.reply(
         client,
-        writes.proposeCurrent(RequestKind.COMPACTION, request),
+        writes.proposeForCurrentCall(RequestKind.COMPACTION, request),
         result ->
             ((CompactionResponse) result.response())
                 .toBuilder().setHeader(headers.of(result)).build());
@@ -190,11 +190,11 @@ final class KvService extends KVGrpc.KVImplBase {
     CallerIdentity caller = CallerIdentity.current();
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     CompletableFuture<Void> readable =
-        RequestFailed.attempt(() -> {
+        RequestFailed.catchRejection(() -> {
           RequestChecks.checkTxn(request, limits.maxTxnOps());
           return ReadOnlyTxn.isSerializable(request)
               ? CompletableFuture.completedFuture(null)
-              : linearizable(request);
+              : awaitReadIndex(request);
         });
     replies.reply(
         client,
@@ -202,21 +202,21 @@ final class KvService extends KVGrpc.KVImplBase {
         times.timeRead(
             RequestTimes.READ_ONLY_TXN,
             readable,
-            () -> access.readAuthorized(caller, request, () -> txns.read(request, call))));
+            () -> access.readAuthorized(caller, request, () -> txns.executeReadOnly(request, call))));
   }
 
   private CompletableFuture<Void> whenReadable(RangeRequest request) {
     return request.getSerializable()
         ? CompletableFuture.completedFuture(null)
-        : linearizable(request);
+        : awaitReadIndex(request);
   }
 
   /// Waits for ReadIndex, and rejects the read unless this cluster is a primary, because a cluster
   /// that follows another one lags behind it. The role is checked after the wait, so that every
   /// member serves reads as soon as the switchover is committed.
-  private CompletableFuture<Void> linearizable(Message request) {
+  private CompletableFuture<Void> awaitReadIndex(Message request) {
     return reads
-        .linearizable()
+        .awaitReadIndex()
         .thenRun(() -> {
           ClusterRole role = facts.role();
           if (!role.isPrimary() && !ReadProbe.REQUEST.equals(request)) {
@@ -228,7 +228,7 @@ final class KvService extends KVGrpc.KVImplBase {
   /// Rejects a linearizable range on a learner, which serves only serializable ranges. `CallGate`
   /// rejects the other calls that a learner does not serve, because the method name identifies
   /// them.
-  private void refuseOnLearner(RangeRequest request) {
+  private void rejectIfLinearizableOnLearner(RangeRequest request) {
     if (facts.isLearner() && !request.getSerializable()) {
       throw new RequestFailed(WireError.NOT_SUPPORTED_FOR_LEARNER);
     }

@@ -41,7 +41,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final WritePipeline pipeline;
   private final Headers headers;
   private final Replies replies;
-  private final LeaseAnswers answers;
+  private final LeaseAnswers responses;
   private final Randomness randomness;
   private final RenewalPool renewalPool = new RenewalPool();
 
@@ -62,7 +62,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.randomness = randomness;
-    this.answers = new LeaseAnswers(leases, headers, budget, replies.loops());
+    this.responses = new LeaseAnswers(leases, headers, budget, replies.loops());
   }
 
   @Override
@@ -81,7 +81,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseRevoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> client) {
     replies.reply(
         client,
-        writes.proposeCurrent(RequestKind.LEASE_REVOKE, request),
+        writes.proposeForCurrentCall(RequestKind.LEASE_REVOKE, request),
         result ->
             ((LeaseRevokeResponse) result.response())
                 .toBuilder().setHeader(headers.of(result)).build());
@@ -92,7 +92,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       StreamObserver<LeaseKeepAliveResponse> client) {
     return new KeepAliveStream(
         renewalPool,
-        id -> asPrimary(() -> leases.keepAlive(id)),
+        id -> runIfPrimary(() -> leases.keepAlive(id)),
         access,
         headers,
         replies,
@@ -106,7 +106,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     // The remaining TTL comes from the leader, but the keys come from this member's applied state.
     CompletableFuture<Void> readable =
         request.getKeys()
-            ? RequestFailed.attempt(reads::linearizable)
+            ? RequestFailed.catchRejection(reads::awaitReadIndex)
             : CompletableFuture.completedFuture(null);
     CallerIdentity caller = CallerIdentity.current();
     replies.reply(
@@ -114,7 +114,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         readable,
         () ->
             access.readAuthorized(
-                caller, request, () -> asPrimary(() -> answers.timeToLive(request, call))));
+                caller, request, () -> runIfPrimary(() -> responses.timeToLive(request, call))));
   }
 
   @Override
@@ -122,20 +122,20 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     CallerIdentity caller = CallerIdentity.current();
     CompletableFuture<Void> allowed =
-        access.ifAllowed(
+        access.runIfAuthorized(
             caller,
             (rules, known) -> {
               rules.requireAuthenticated(known);
               leases.list().forEach(lease -> rules.requireLeaseReadable(known, lease));
             },
             () -> CompletableFuture.completedFuture(null));
-    replies.reply(client, allowed, () -> answers.listLeases(call));
+    replies.reply(client, allowed, () -> responses.listLeases(call));
   }
 
   /// Runs `call` only on a primary cluster, because only a primary tracks lease expiry. A member
   /// that has yet to apply a promotion rejects the call, and the client retries.
-  private <T> CompletableFuture<T> asPrimary(Supplier<CompletableFuture<T>> call) {
-    return RequestFailed.attempt(() -> {
+  private <T> CompletableFuture<T> runIfPrimary(Supplier<CompletableFuture<T>> call) {
+    return RequestFailed.catchRejection(() -> {
       facts.role().requirePrimary();
       return call.get();
     });

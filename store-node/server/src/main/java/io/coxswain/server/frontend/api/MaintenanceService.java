@@ -73,7 +73,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
     StatusResponse.Builder status =
         StatusResponse.newBuilder()
-            .setHeader(headers.now())
+            .setHeader(headers.atCurrentRevision())
             .setVersion(ApiVersion.SERVER)
             .setStorageVersion(ApiVersion.STORAGE)
             .setLeader(facts.leaderId())
@@ -89,7 +89,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     if (facts.leaderId() == 0) {
       status.addErrors(WireError.NO_LEADER.text());
     }
-    facts.alarms().forEach(alarm -> status.addErrors(describe(alarm)));
+    facts.alarms().forEach(alarm -> status.addErrors(formatAlarm(alarm)));
     client.onNext(status.build());
     client.onCompleted();
   }
@@ -109,17 +109,17 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             client,
             exports,
             found ->
-                found.toBuilder().setHeader(headers.at(found.getHeader().getRevision())).build()));
+                found.toBuilder().setHeader(headers.atRevision(found.getHeader().getRevision())).build()));
   }
 
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
     replies.reply(
         client,
-        RequestFailed.attempt(() -> hashes.hashKv(request.getRevision())),
+        RequestFailed.catchRejection(() -> hashes.hashKv(request.getRevision())),
         found ->
             HashKVResponse.newBuilder()
-                .setHeader(headers.at(found.currentRevision()))
+                .setHeader(headers.atRevision(found.currentRevision()))
                 .setHash(found.hash())
                 .setCompactRevision(found.compactRevision())
                 .setHashRevision(found.hashRevision())
@@ -134,7 +134,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> client) {
     CompletableFuture<Void> moved =
-        RequestFailed.attempt(() -> {
+        RequestFailed.catchRejection(() -> {
           if (facts.leaderId() != facts.memberId()) {
             throw new RequestFailed(WireError.NOT_LEADER);
           }
@@ -147,8 +147,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   /// cancelling succeeds even though no downgrade is in progress.
   @Override
   public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
-    CompletableFuture<String> answer =
-        RequestFailed.attempt(() -> {
+    CompletableFuture<String> response =
+        RequestFailed.catchRejection(() -> {
           if (request.getAction() == DowngradeAction.CANCEL) {
             return CompletableFuture.completedFuture(ApiVersion.CLUSTER_LEVEL);
           }
@@ -159,12 +159,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         });
     replies.reply(
         client,
-        answer,
-        level -> DowngradeResponse.newBuilder().setHeader(headers.now()).setVersion(level).build());
+        response,
+        level -> DowngradeResponse.newBuilder().setHeader(headers.atCurrentRevision()).setVersion(level).build());
   }
 
   /// Formats an alarm as etcd does, in the protobuf text format.
-  private static String describe(AlarmMember alarm) {
+  private static String formatAlarm(AlarmMember alarm) {
     return "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm();
   }
 }

@@ -57,12 +57,12 @@ final class Quota {
   /// Completes on the caller's loop if a write of this cost may be proposed, and otherwise fails with NOSPACE.
   CompletableFuture<Void> check(long cost) {
     if (isExceededBy(cost)) {
-      return reject();
+      return raiseAlarmAndReject();
     }
     if (cost == NO_COST || !isAlarmActive()) {
       return ADMITTED;
     }
-    CompletableFuture<Void> current = reads.linearizable();
+    CompletableFuture<Void> current = reads.awaitReadIndex();
     Runnable recheck = () -> RequestFailed.rejectIf(isAlarmActive(), WireError.NO_SPACE);
     return current.isDone()
         ? current.thenRun(recheck)
@@ -71,13 +71,13 @@ final class Quota {
 
   /// Whether this member has no space for a write of this cost.
   boolean isExceededBy(long cost) {
-    return cost != NO_COST && (facts.diskIsLow() || !fits(cost));
+    return cost != NO_COST && (facts.isDiskSpaceLow() || !hasSpaceFor(cost));
   }
 
   /// Fails with NOSPACE after raising the alarm. Does not raise it if it is already active, or if
   /// disk space is low, in which case the disk space monitor raises it.
-  CompletableFuture<Void> reject() {
-    if (facts.diskIsLow() || isAlarmActive()) {
+  CompletableFuture<Void> raiseAlarmAndReject() {
+    if (facts.isDiskSpaceLow() || isAlarmActive()) {
       return CompletableFuture.failedFuture(new RequestFailed(WireError.NO_SPACE));
     }
     AlarmRequest alarm =
@@ -101,7 +101,7 @@ final class Quota {
 
   /// Returns the stored size of a key and its value, reading only the in-memory key index.
   private static long storedBytes(ByteString key, KvReads kv) {
-    return kv.cost(RangeQuery.ofKey(key), ReadCost.UNLIMITED).bytes();
+    return kv.estimateCost(RangeQuery.ofKey(key), ReadCost.UNLIMITED).bytes();
   }
 
   static long costOf(TxnRequest txn, KvReads kv) {
@@ -125,7 +125,7 @@ final class Quota {
     return cost;
   }
 
-  private boolean fits(long cost) {
+  private boolean hasSpaceFor(long cost) {
     if (memory.isFull(Share.KEY_INDEX)) {
       return false;
     }

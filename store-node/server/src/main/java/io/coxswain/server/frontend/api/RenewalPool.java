@@ -18,12 +18,12 @@ final class RenewalPool {
     boolean fits =
         borrowed.total() < (borrowed.heldBy(holder) < RESERVED_PER_HOLDER ? 2 * SIZE : SIZE);
     if (fits) {
-      borrowed.set(holder, stream, count);
+      borrowed.setItemSize(holder, stream, count);
     }
     return fits;
   }
 
-  synchronized void reduceTo(Holder holder, Object stream, int count) {
-    borrowed.set(holder, stream, count);
+  synchronized void reduceBorrowedTo(Holder holder, Object stream, int count) {
+    borrowed.setItemSize(holder, stream, count);
   }
 }

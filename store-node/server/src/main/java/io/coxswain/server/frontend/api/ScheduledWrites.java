@@ -64,7 +64,7 @@ final class ScheduledWrites {
       Supplier<CompletableFuture<Applied>> propose) {
     long cost = WriteCost.of(request);
     Supplier<Flow> flow = () -> flowOf(holder, request);
-    if (paced.tryPass(holder, cost)) {
+    if (paced.tryAdmit(holder, cost)) {
       return proposeWhenAdmitted(scheduler.submit(flow, cost), call, propose);
     }
     CompletableFuture<Void> allowed = paced.enqueue(holder, flow.get(), cost);
@@ -78,7 +78,7 @@ final class ScheduledWrites {
       WriteScheduler.Ticket ticket,
       ChunkedCall<?, ?> call,
       Supplier<CompletableFuture<Applied>> propose) {
-    CompletableFuture<Void> admitted = ticket.admitted();
+    CompletableFuture<Void> admitted = ticket.whenAdmitted();
     CompletableFuture<Applied> applied;
     if (admitted.state() == Future.State.SUCCESS) {
       try {
@@ -100,8 +100,8 @@ final class ScheduledWrites {
     var _ = admitted.whenComplete((_, _) -> waitSeconds.accept((clock.nanoTime() - since) / 1e9));
   }
 
-  void releasePaced() {
-    paced.release();
+  void releasePacedWrites() {
+    paced.releaseAllowedWrites();
   }
 
   void tick() {

@@ -55,22 +55,22 @@ final class TenantQuota {
     if (facts.tenants().isEmpty()) {
       return ADMITTED;
     }
-    List<TenantExcess> excesses = excesses(caller, request);
+    List<TenantExcess> excesses = exceededLimits(caller, request);
     if (!TenantExcess.anyEnforced(excesses)) {
-      countAndEnforce(excesses);
+      recordAndEnforceLimits(excesses);
       return ADMITTED;
     }
     // Check again after a linearizable read. This member may not have applied a deletion or a
     // higher limit that the client has seen.
     return reads
-        .linearizable()
-        .thenRunAsync(() -> countAndEnforce(excesses(caller, request)), loops.current());
+        .awaitReadIndex()
+        .thenRunAsync(() -> recordAndEnforceLimits(exceededLimits(caller, request)), loops.current());
   }
 
   /// Counts the exceeded limits in the metrics, and rejects the write if one of them is enforced.
   /// For a write that will be proposed, only key memory is counted here: the applier counts the
   /// other resources.
-  private void countAndEnforce(List<TenantExcess> excesses) {
+  private void recordAndEnforceLimits(List<TenantExcess> excesses) {
     boolean rejected = TenantExcess.anyEnforced(excesses);
     for (TenantExcess excess : excesses) {
       if (rejected || excess.resource() == TenantResource.KEY_MEMORY) {
@@ -80,34 +80,34 @@ final class TenantQuota {
     RequestFailed.rejectIf(rejected, WireError.NO_SPACE);
   }
 
-  private List<TenantExcess> excesses(CallerIdentity caller, MessageLite request) {
+  private List<TenantExcess> exceededLimits(CallerIdentity caller, MessageLite request) {
     TenantSpace space = facts.tenantSpace();
     return switch (request) {
       case PutRequest put -> {
         TenantDemand demand = new TenantDemand(space, put);
-        yield withKeyMemory(demand.exceededLimits(), space, () -> demand);
+        yield withKeyMemoryExcesses(demand.exceededLimits(), space, () -> demand);
       }
       case TxnRequest txn ->
-          withKeyMemory(
-              unavoidableExcesses(space, txn),
+          withKeyMemoryExcesses(
+              unavoidablyExceededLimits(space, txn),
               space,
               () -> new TenantDemand(space, putsOf(txn).toList()));
       case LeaseGrantRequest _ ->
-          TenantExcess.ofLease(facts.tenants(), access.callerOf(caller).user(), facts::leasesOf);
+          TenantExcess.ofLease(facts.tenants(), access.callerOf(caller).user(), facts::leaseCountOf);
       default -> List.of();
     };
   }
 
-  private static List<TenantExcess> unavoidableExcesses(TenantSpace space, TxnRequest txn) {
+  private static List<TenantExcess> unavoidablyExceededLimits(TenantSpace space, TxnRequest txn) {
     boolean mayPass =
         txn.getCompareCount() > 0
-            && !TenantExcess.anyEnforced(branchExcesses(space, txn.getFailureList()));
-    return mayPass ? List.of() : branchExcesses(space, txn.getSuccessList());
+            && !TenantExcess.anyEnforced(limitsExceededByBranch(space, txn.getFailureList()));
+    return mayPass ? List.of() : limitsExceededByBranch(space, txn.getSuccessList());
   }
 
   /// Returns the limits that a transaction branch would exceed. Returns none if the branch has a
   /// nested transaction, which may delete enough keys to stay within them.
-  private static List<TenantExcess> branchExcesses(TenantSpace space, List<RequestOp> branch) {
+  private static List<TenantExcess> limitsExceededByBranch(TenantSpace space, List<RequestOp> branch) {
     return branch.stream().anyMatch(RequestOp::hasRequestTxn)
         ? List.of()
         : new TenantDemand(space, branch).exceededLimits();
@@ -116,7 +116,7 @@ final class TenantQuota {
   /// Returns `excesses` plus an entry for each tenant that uses too much of the key index to add
   /// keys. Members differ in memory, so this check cannot run at apply time, when the branch is
   /// known. `demand` therefore holds the puts of all branches.
-  private List<TenantExcess> withKeyMemory(
+  private List<TenantExcess> withKeyMemoryExcesses(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);
     long free = size - memory.used(Share.KEY_INDEX);

@@ -69,11 +69,11 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
       return next.startCall(call, headers);
     }
     SampledCall<Q, R> sampled =
-        new SampledCall<>(call, user(), running.stream().map(Running::sample).toList());
+        new SampledCall<>(call, currentUser(), running.stream().map(Running::sample).toList());
     return sampled.wrapListener(next.startCall(sampled, headers));
   }
 
-  private String user() {
+  private String currentUser() {
     try {
       return access.callerOf(CallerIdentity.current()).user();
     } catch (RequestFailed invalidToken) {
@@ -84,10 +84,10 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   @Override
   public void sampleTraffic(
       SampleTrafficRequest request, StreamObserver<SampleTrafficResponse> client) {
-    respond(client, samples, () -> sample(request));
+    respond(client, samples, () -> startSample(request));
   }
 
-  private CompletableFuture<SampleTrafficResponse> sample(SampleTrafficRequest request) {
+  private CompletableFuture<SampleTrafficResponse> startSample(SampleTrafficRequest request) {
     if (request.getMillis() < 1 || request.getMillis() > MILLIS_MAX) {
       throw new IllegalArgumentException(
           "millis is %d, but must be between 1 and %d".formatted(request.getMillis(), MILLIS_MAX));
@@ -98,7 +98,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
     running.add(
         new Running(sample, began + TimeUnit.MILLISECONDS.toNanos(request.getMillis()), finished));
     return finished
-        .thenCompose(_ -> watches.visit(sample::recordWatcher))
+        .thenCompose(_ -> watches.visitWatchers(sample::recordWatcher))
         .thenApplyAsync(
             _ ->
                 SampleTrafficResponse.newBuilder()
@@ -125,7 +125,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
         () -> {
           Measurement measurement =
               new Measurement(new KeySizes(new Prefixes(request.getDepth()), request.getLimit()));
-          measurement.step();
+          measurement.scanNextBatch();
           return measurement.done;
         });
   }
@@ -133,21 +133,21 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   /// Scans the keys in steps on the client's event loop, which serves other calls between steps.
   private final class Measurement {
     private final CompletableFuture<MeasureKeysResponse> done = new CompletableFuture<>();
-    private final Executor loop = replies.loops().background(Holder.INTERNAL);
+    private final Executor loop = replies.loops().backgroundExecutor(Holder.INTERNAL);
     private final KeySizes sizes;
     private @Nullable ByteString last;
-    private long seen;
+    private long visitedKeys;
 
     Measurement(KeySizes sizes) {
       this.sizes = sizes;
     }
 
-    void step() {
+    void scanNextBatch() {
       try {
         if (kv.visitSizes(last, this::visitKey)) {
           done.complete(sizes.finish());
         } else {
-          loop.execute(this::step);
+          loop.execute(this::scanNextBatch);
         }
       } catch (RuntimeException failed) {
         done.completeExceptionally(failed);
@@ -157,7 +157,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
     private boolean visitKey(ByteString key, int bytes) {
       sizes.add(key, bytes);
       last = key;
-      return ++seen % KEYS_PER_STEP != 0;
+      return ++visitedKeys % KEYS_PER_STEP != 0;
     }
   }
 

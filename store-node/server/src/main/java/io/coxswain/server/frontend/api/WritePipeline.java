@@ -30,7 +30,7 @@ final class WritePipeline {
   private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
   private final List<Function<Write, CompletableFuture<Void>>> steps =
-      List.of(this::validate, this::authorize, this::checkTenants, this::checkQuota, this::reserve);
+      List.of(this::validate, this::authorize, this::checkTenants, this::checkQuota, this::reserveResponseMemory);
 
   private final Access access;
   private final Quota quota;
@@ -67,15 +67,15 @@ final class WritePipeline {
       long storedBytes,
       LongUnaryOperator responseBytes) {
     Write write = new Write(kind, request, validation, storedBytes, responseBytes);
-    return RequestFailed.attempt(() -> runFrom(0, write));
+    return RequestFailed.catchRejection(() -> runStepsFrom(0, write));
   }
 
-  private CompletableFuture<Applied> runFrom(int first, Write write) {
+  private CompletableFuture<Applied> runStepsFrom(int first, Write write) {
     for (int step = first; step < steps.size(); step++) {
       CompletableFuture<Void> passed = steps.get(step).apply(write);
       if (passed.state() != Future.State.SUCCESS) {
         int next = step + 1;
-        return passed.thenCompose(_ -> runFrom(next, write));
+        return passed.thenCompose(_ -> runStepsFrom(next, write));
       }
     }
     return propose(write);
@@ -89,7 +89,7 @@ final class WritePipeline {
       // etcd reports a full store before an invalid request. With authentication enabled, only an
       // authorized caller may raise the alarm, so the invalid request comes first.
       if (access.isAuthDisabled() && quota.isExceededBy(write.storedBytes)) {
-        return quota.reject();
+        return quota.raiseAlarmAndReject();
       }
       throw invalid;
     }
@@ -98,7 +98,7 @@ final class WritePipeline {
   private CompletableFuture<Void> authorize(Write write) {
     return access.isAuthDisabled()
         ? PASSED
-        : access.ifAllowed(write.caller, write::authorize, () -> PASSED);
+        : access.runIfAuthorized(write.caller, write::authorize, () -> PASSED);
   }
 
   private CompletableFuture<Void> checkTenants(Write write) {
@@ -109,10 +109,10 @@ final class WritePipeline {
     return quota.check(write.storedBytes);
   }
 
-  private CompletableFuture<Void> reserve(Write write) {
+  private CompletableFuture<Void> reserveResponseMemory(Write write) {
     long bytes = write.responseBytes.applyAsLong(write.authorizationNanos);
     return TxnAnswers.needsPermit(bytes)
-        ? responses.reserve(bytes, write.call).thenAccept(permit -> write.permit = permit)
+        ? responses.reserveMemory(bytes, write.call).thenAccept(permit -> write.permit = permit)
         : PASSED;
   }
 
@@ -123,7 +123,7 @@ final class WritePipeline {
             write.call,
             () ->
                 writes.proposeAuthorized(
-                    write.caller, write.kind, write.request, write.call.claim()));
+                    write.caller, write.kind, write.request, write.call.writeClaim()));
     ResponsePermit permit = write.permit;
     // Start the permit's stall timer once the write is applied. A client that then does not read
     // its response can lose the permit.

@@ -39,7 +39,7 @@ final class Writes {
   }
 
   /// Returns the request timer, which reads use too.
-  RequestTimes times() {
+  RequestTimes requestTimes() {
     return times;
   }
 
@@ -49,15 +49,15 @@ final class Writes {
   }
 
   /// Like [#propose], for the request of the current call. A redirect can withdraw the request.
-  CompletableFuture<Applied> proposeCurrent(RequestKind kind, MessageLite request) {
-    return propose(CallerIdentity.current(), kind, request, ChunkedResponses.current().claim());
+  CompletableFuture<Applied> proposeForCurrentCall(RequestKind kind, MessageLite request) {
+    return propose(CallerIdentity.current(), kind, request, ChunkedResponses.current().writeClaim());
   }
 
   private CompletableFuture<Applied> propose(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
-    return RequestFailed.attempt(() -> {
+    return RequestFailed.catchRejection(() -> {
       RequestChecks.checkSize(request, maxRequestBytes);
-      return access.ifAllowed(caller, request, () -> proposeTimed(caller, kind, request, claim));
+      return access.runIfAuthorized(caller, request, () -> proposeTimed(caller, kind, request, claim));
     });
   }
 
@@ -92,6 +92,6 @@ final class Writes {
 
   /// Proposes a request on behalf of this member, without authorization.
   CompletableFuture<Applied> proposeInternal(RequestKind kind, MessageLite request) {
-    return RequestFailed.attempt(() -> proposals.propose(kind, request));
+    return RequestFailed.catchRejection(() -> proposals.propose(kind, request));
   }
 }

@@ -53,7 +53,7 @@ final class BlockingCall<R extends MessageLite> {
     this.client = client;
     this.baseBytes = baseBytes;
     this.responseBudget = responseBudget;
-    this.reservation = pool.open(stream.origin().holder(), this::abort);
+    this.reservation = pool.newReservation(stream.origin().holder(), this::abort);
   }
 
   void start(Executor threads, OwnServices services, WaitingCalls.Work<R> work) {
@@ -61,7 +61,7 @@ final class BlockingCall<R extends MessageLite> {
     client.setOnReadyThreshold(1);
     client.setOnReadyHandler(ready::release);
     try {
-      retain(0);
+      setRetainedBytes(0);
       threads.execute(() -> run(services, work));
     } catch (RuntimeException | Error failure) {
       reservation.release();
@@ -84,14 +84,14 @@ final class BlockingCall<R extends MessageLite> {
     } finally {
       ChunkSink.ON_BEHALF_OF.remove();
       reservation.release();
-      stream.whenEnded(this::releaseUnread);
+      stream.whenEnded(this::releaseResponseMemory);
     }
   }
 
   /// Sets how many bytes of stored data the call keeps while it blocks.
   ///
   /// @throws RequestFailed if the caller's share is full
-  private void retain(long bytes) {
+  private void setRetainedBytes(long bytes) {
     if (!reservation.tryResize(baseBytes + bytes)) {
       throw new RequestFailed(WireError.TOO_MANY_REQUESTS);
     }
@@ -100,7 +100,7 @@ final class BlockingCall<R extends MessageLite> {
   /// Sends the only response of a unary call.
   void respond(R response) throws InterruptedException {
     if (TxnAnswers.needsPermit(response.getSerializedSize())) {
-      retain(response.getSerializedSize());
+      setRetainedBytes(response.getSerializedSize());
     }
     send(response);
   }
@@ -110,16 +110,16 @@ final class BlockingCall<R extends MessageLite> {
   /// @param source the stored data that the responses were made from, which stays in memory meanwhile
   void sendAll(List<R> responses, List<? extends MessageLite> source) throws InterruptedException {
     long bytes = source.stream().mapToLong(each -> RESPONSE_BYTES + each.getSerializedSize()).sum();
-    retain(TxnAnswers.needsPermit(bytes) ? bytes : 0);
+    setRetainedBytes(TxnAnswers.needsPermit(bytes) ? bytes : 0);
     for (R response : responses) {
       send(response);
       ready.drainPermits();
       while (!client.isReady()) {
         ready.acquire();
       }
-      releaseUnread();
+      releaseResponseMemory();
     }
-    retain(0);
+    setRetainedBytes(0);
   }
 
   private void send(R response) throws InterruptedException {
@@ -139,7 +139,7 @@ final class BlockingCall<R extends MessageLite> {
     client.onNext(response);
   }
 
-  private void releaseUnread() {
+  private void releaseResponseMemory() {
     CompletableFuture<AnswerBudget.Grant> grant = unread;
     unread = null;
     if (grant != null) {

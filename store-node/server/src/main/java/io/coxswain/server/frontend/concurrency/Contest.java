@@ -71,7 +71,7 @@ final class Contest {
   /// redirected.
   void join(long lease, ByteString value, Part action)
       throws InterruptedException, StatusException {
-    Contender contender = enter(lease, value);
+    Contender contender = createContenderKey(lease, value);
     boolean succeeded = false;
     try {
       if (Thread.interrupted()) {
@@ -89,7 +89,7 @@ final class Contest {
   /// Creates the contender's key, or reuses the existing key of the same lease.
   ///
   /// @param lease the lease ID, or 0 to grant a new lease
-  private Contender enter(long lease, ByteString value) {
+  private Contender createContenderKey(long lease, ByteString value) {
     long own =
         lease != 0
             ? lease
@@ -112,7 +112,7 @@ final class Contest {
     TxnResponse entered =
         services.txnUninterruptibly(
             TxnRequest.newBuilder()
-                .addCompare(createdAt(key, 0))
+                .addCompare(compareCreateRevision(key, 0))
                 .addSuccess(create)
                 .addSuccess(owner)
                 .addFailure(read)
@@ -133,7 +133,7 @@ final class Contest {
         first);
   }
 
-  static Compare createdAt(ByteString key, long revision) {
+  static Compare compareCreateRevision(ByteString key, long revision) {
     return Compare.newBuilder()
         .setKey(key)
         .setTarget(Compare.CompareTarget.CREATE)
@@ -163,7 +163,7 @@ final class Contest {
   }
 
   /// Returns the owner's key, if there is one, and the revision of the read.
-  RangeResponse owner() {
+  RangeResponse readOwner() {
     // Use a transaction: `Range` would chunk a large value, which in-process calls do not support.
     TxnRequest.Builder read = TxnRequest.newBuilder();
     read.addSuccessBuilder().setRequestRange(contendersQuery().setSortOrder(SortOrder.ASCEND));
@@ -252,7 +252,7 @@ final class Contest {
     return services
         .txnUninterruptibly(
             TxnRequest.newBuilder()
-                .addCompare(createdAt(key, created))
+                .addCompare(compareCreateRevision(key, created))
                 .addSuccess(
                     RequestOp.newBuilder()
                         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))

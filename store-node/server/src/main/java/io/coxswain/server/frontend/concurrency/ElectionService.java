@@ -39,12 +39,12 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   @Override
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
-    calls.serveWaiting(
+    calls.serveWaitingCall(
         request.getName(),
         client,
         (services, call) -> {
-          Contest contest = new Contest(services, request.getName());
-          contest.join(
+          Contest queue = new Contest(services, request.getName());
+          queue.join(
               request.getLease(),
               request.getValue(),
               contender -> {
@@ -57,7 +57,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                           contender.lease(),
                           request.getValue());
                 }
-                contest.awaitTurn(contender);
+                queue.awaitTurn(contender);
                 call.respond(campaignResponse(request, contender));
               });
         });
@@ -77,7 +77,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   @Override
   public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> client) {
-    calls.serve(
+    calls.serveShortCall(
         client,
         (services, call) -> {
           LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
@@ -99,7 +99,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
             .kv()
             .txn(
                 TxnRequest.newBuilder()
-                    .addCompare(Contest.createdAt(key, created))
+                    .addCompare(Contest.compareCreateRevision(key, created))
                     .addSuccess(
                         RequestOp.newBuilder()
                             .setRequestPut(
@@ -116,10 +116,10 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   @Override
   public void leader(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-    calls.serve(
+    calls.serveShortCall(
         client,
         (services, call) -> {
-          RangeResponse found = new Contest(services, request.getName()).owner();
+          RangeResponse found = new Contest(services, request.getName()).readOwner();
           if (found.getKvsCount() == 0) {
             throw unknownError("election: no leader");
           }
@@ -129,14 +129,14 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   @Override
   public void resign(ResignRequest request, StreamObserver<ResignResponse> client) {
-    calls.serve(
+    calls.serveShortCall(
         client,
         (services, call) -> {
           LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
-          Contest contest = new Contest(services, leader.getName());
+          Contest queue = new Contest(services, leader.getName());
           call.respond(
               ResignResponse.newBuilder()
-                  .setHeader(contest.leave(leader.getKey(), leader.getRev()))
+                  .setHeader(queue.leave(leader.getKey(), leader.getRev()))
                   .build());
         });
   }
@@ -144,15 +144,15 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   /// Streams the values of each successive leader until the client cancels.
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-    calls.serveWaiting(
+    calls.serveWaitingCall(
         request.getName(),
         client,
         (services, call) -> {
-          Contest contest = new Contest(services, request.getName());
+          Contest queue = new Contest(services, request.getName());
           while (true) {
-            Optional<Observed> observed = sendLeader(contest, call);
+            Optional<Observed> observed = sendLeader(queue, call);
             while (observed.isPresent()) {
-              observed = sendChanges(contest, observed.get(), call);
+              observed = sendChanges(queue, observed.get(), call);
             }
           }
         });
@@ -163,11 +163,11 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private record Observed(ByteString key, ResponseHeader header) {}
 
   /// Sends the current leader. If there is none, waits for a candidate and returns empty.
-  private static Optional<Observed> sendLeader(Contest contest, BlockingCall<LeaderResponse> call)
+  private static Optional<Observed> sendLeader(Contest queue, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
-    RangeResponse found = contest.owner();
+    RangeResponse found = queue.readOwner();
     if (found.getKvsCount() == 0) {
-      var _ = contest.awaitChanges(Optional.empty(), found.getHeader().getRevision() + 1);
+      var _ = queue.awaitChanges(Optional.empty(), found.getHeader().getRevision() + 1);
       return Optional.empty();
     }
     call.sendAll(List.of(leaderResponse(found.getHeader(), found.getKvs(0))), found.getKvsList());
@@ -176,10 +176,10 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   /// Waits for the leader's next values and sends them. Returns empty if the leader has to be read again.
   private static Optional<Observed> sendChanges(
-      Contest contest, Observed last, BlockingCall<LeaderResponse> call)
+      Contest queue, Observed last, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
     List<Event> events =
-        contest.awaitChanges(Optional.of(last.key()), last.header().getRevision() + 1);
+        queue.awaitChanges(Optional.of(last.key()), last.header().getRevision() + 1);
     List<LeaderResponse> values =
         events.stream()
             .takeWhile(event -> event.getType() != Event.EventType.DELETE)

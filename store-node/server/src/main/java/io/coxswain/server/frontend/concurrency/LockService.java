@@ -26,19 +26,19 @@ public final class LockService extends LockGrpc.LockImplBase {
 
   @Override
   public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-    calls.serveWaiting(
+    calls.serveWaitingCall(
         request.getName(),
         client,
         (services, call) -> {
-          Contest contest = new Contest(services, request.getName());
-          contest.join(
+          Contest queue = new Contest(services, request.getName());
+          queue.join(
               request.getLease(),
               ByteString.EMPTY,
-              contender -> call.respond(await(services, contest, contender)));
+              contender -> call.respond(awaitLock(services, queue, contender)));
         });
   }
 
-  private static LockResponse await(OwnServices services, Contest contest, Contender contender)
+  private static LockResponse awaitLock(OwnServices services, Contest queue, Contender contender)
       throws InterruptedException, StatusException {
     if (contender.first()) {
       return LockResponse.newBuilder()
@@ -46,7 +46,7 @@ public final class LockService extends LockGrpc.LockImplBase {
           .setKey(contender.key())
           .build();
     }
-    contest.awaitTurn(contender);
+    queue.awaitTurn(contender);
     RangeResponse ownKey =
         services.kv().range(RangeRequest.newBuilder().setKey(contender.key()).build());
     if (ownKey.getKvsCount() == 0) {
@@ -57,7 +57,7 @@ public final class LockService extends LockGrpc.LockImplBase {
 
   @Override
   public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> client) {
-    calls.serve(
+    calls.serveShortCall(
         client,
         (services, call) ->
             call.respond(

@@ -37,7 +37,7 @@ final class OwnServices {
   /// redirect: the client continues with the same key on another member, and a late deletion would
   /// silently release its lock.
   boolean tryClaimCleanup() {
-    return cleanup.tryTake();
+    return cleanup.tryClaim();
   }
 
   KVGrpc.KVBlockingStub kv() {

@@ -38,12 +38,12 @@ public record WaitingCalls(
   }
 
   /// Serves a call that does not wait for other clients. Call it in the gRPC handler.
-  <R extends MessageLite> void serve(StreamObserver<R> client, Work<R> work) {
+  <R extends MessageLite> void serveShortCall(StreamObserver<R> client, Work<R> work) {
     start(shortCalls, CALL_BYTES, client, work);
   }
 
   /// Serves a call that waits on the lock or election `name`. Call it in the gRPC handler.
-  <R extends MessageLite> void serveWaiting(
+  <R extends MessageLite> void serveWaitingCall(
       ByteString name, StreamObserver<R> client, Work<R> work) {
     start(waitingCalls, CALL_BYTES + NAME_COPIES * name.size(), client, work);
   }
@@ -53,7 +53,7 @@ public record WaitingCalls(
     new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, responseBudget)
         .start(
             threads,
-            new OwnServices(services, CallerIdentity.current(), ChunkedResponses.current().claim()),
+            new OwnServices(services, CallerIdentity.current(), ChunkedResponses.current().writeClaim()),
             work);
   }
 }

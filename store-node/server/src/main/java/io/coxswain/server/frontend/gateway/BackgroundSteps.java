@@ -51,9 +51,9 @@ final class BackgroundSteps {
 
   private void runNext() {
     scheduled = false;
-    for (SequencedSet<Step> line : steps.holderQueues()) {
-      if (!pacing.mustWait(line.getFirst().holder(), Work.RANGE)) {
-        run(line.getFirst());
+    for (SequencedSet<Step> queue : steps.holderQueues()) {
+      if (!pacing.mustWait(queue.getFirst().holder(), Work.RANGE)) {
+        run(queue.getFirst());
         return;
       }
     }
@@ -70,7 +70,7 @@ final class BackgroundSteps {
 
   private void run(Step step) {
     try {
-      pacing.run(step.holder(), Work.RANGE, step.task());
+      pacing.runAndCharge(step.holder(), Work.RANGE, step.task());
     } finally {
       steps.markServed(step.holder(), step);
       scheduleNext();

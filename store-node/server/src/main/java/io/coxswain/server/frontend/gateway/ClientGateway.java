@@ -89,9 +89,9 @@ public final class ClientGateway {
     this.clock = clock;
     this.api = api;
     this.services = new ArrayList<>(api.services());
-    this.services.addAll(extraServices.stream().map(api::guard).toList());
-    this.services.add(api.guard(api.usage()));
-    this.services.add(api.guard(api.redirects().service()));
+    this.services.addAll(extraServices.stream().map(api::withAuthorization).toList());
+    this.services.add(api.withAuthorization(api.usageService()));
+    this.services.add(api.withAuthorization(api.redirects().service()));
     this.limits = limits;
     String name = InProcessServerBuilder.generateName();
     toServices = channelTo(name);
@@ -106,13 +106,13 @@ public final class ClientGateway {
             Json.bodyBytesMax(api.maxInboundMessageBytes()),
             users,
             backend.facts().pacer());
-    StreamBudget open = inbound.connections().calls();
+    StreamBudget open = inbound.connections().streamBudget();
     WaitingCalls calls =
         new WaitingCalls(
-            toServices, waiting, open.streams(), open.waitingCalls(), api.responseBudget());
+            toServices, waiting, open.streamPool(), open.waitingCallPool(), api.responseBudget());
     Stream.of(new LockService(calls), new ElectionService(calls))
         .map(service ->
-            ServerInterceptors.intercept(api.guard(service.bindService()), api.redirects()))
+            ServerInterceptors.intercept(api.withAuthorization(service.bindService()), api.redirects()))
         .map(service -> ChunkedResponses.wrap(service, _ -> {}))
         .forEach(services::add);
     inProcess =
@@ -125,17 +125,17 @@ public final class ClientGateway {
           api.tick();
           inbound.tick();
           health.tick();
-          api.redirects().tick(() -> inbound.connections().all().forEach(ConnectionDrain::start));
+          api.redirects().tick(() -> inbound.connections().openConnections().forEach(ConnectionDrain::start));
         };
     ticks =
         loops
             .group()
             .next()
             .scheduleWithFixedDelay(tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    Map<String, Handler> pages = pages(api::responsePermit, health, metrics);
+    Map<String, Handler> pages = httpHandlersByPath(api::acquireResponsePermit, health, metrics);
     Handler json = e -> e.respond(HttpReply.notFound());
     metricsRouter =
-        new HttpRouter(metricsPortPages(pages), json, clock, inbound, BrowserAccess.ANY);
+        new HttpRouter(metricsPortHandlers(pages), json, clock, inbound, BrowserAccess.ANY);
     if (limits.json()) {
       JsonRoutes routes = new JsonRoutes(toServices, backend.authentication().byCertificate());
       pages.putAll(routes.handlersByMethodName(extraServices));
@@ -150,16 +150,16 @@ public final class ClientGateway {
 
   /// The pools for open calls, by their label in the metrics.
   public Map<String, FairPool> pools() {
-    StreamBudget calls = clientRouter.inbound().connections().calls();
+    StreamBudget calls = clientRouter.inboundBudget().connections().streamBudget();
     return Map.of(
         "streams",
-        calls.streams(),
+        calls.streamPool(),
         "anonymous_streams",
-        calls.anonymousStreams(),
+        calls.anonymousStreamPool(),
         "waiting_calls",
-        calls.waitingCalls(),
+        calls.waitingCallPool(),
         "open_requests",
-        clientRouter.inbound().openRequests());
+        clientRouter.inboundBudget().openRequests());
   }
 
   /// Every HTTP path that the client ports serve beside those of [JsonRoutes#METHODS].
@@ -172,10 +172,10 @@ public final class ClientGateway {
         .forEach((name, pool) -> {
           metrics.registerCallback(LimitMetric.CLIENT_POOL_BYTES, pool::used, name);
           metrics.registerCallback(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);
-          metrics.registerCallback(LimitMetric.CLIENT_POOL_REJECTED, pool::rejected, name);
+          metrics.registerCallback(LimitMetric.CLIENT_POOL_REJECTED, pool::rejectionCount, name);
         });
     metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS, inbound.connections()::openCount);
-    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
+    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::maxConnections);
   }
 
   /// Returns a channel that never goes idle, so that it opens every call on the calling thread,
@@ -193,7 +193,7 @@ public final class ClientGateway {
   /// @throws IOException if the address cannot be bound
   public ClientPort open(SocketAddress address, PortSecurity security) throws IOException {
     return open(
-        address, true, PortNegotiator.allProtocols(clientRouter, security, clientStreamingPaths()));
+        address, true, PortNegotiator.forAllProtocols(clientRouter, security, clientStreamingPaths()));
   }
 
   /// Opens a gRPC-only port, which is used for client URLs when `--listen-client-http-urls` is set.
@@ -203,7 +203,7 @@ public final class ClientGateway {
     return open(
         address,
         false,
-        PortNegotiator.grpcOnly(clientRouter.inbound(), security, clientStreamingPaths()));
+        PortNegotiator.forGrpcOnly(clientRouter.inboundBudget(), security, clientStreamingPaths()));
   }
 
   private Set<String> clientStreamingPaths() {
@@ -227,7 +227,7 @@ public final class ClientGateway {
             address,
             loops,
             clientRouter
-                .inbound()
+                .inboundBudget()
                 .connections()
                 .channelFactory(Sockets.serverChannelType(address), http1),
             api,
@@ -271,7 +271,7 @@ public final class ClientGateway {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    clientRouter.inbound().connections().abortAll().awaitUninterruptibly(CLOSE_MILLIS_MAX);
+    clientRouter.inboundBudget().connections().abortAll().awaitUninterruptibly(CLOSE_MILLIS_MAX);
     ports.forEach(ClientPort::close);
     toServices.shutdownNow();
     inProcess.shutdownNow();
@@ -289,19 +289,19 @@ public final class ClientGateway {
 
   /// Selects the paths that etcd serves on `--listen-metrics-urls` (`server/embed/etcd.go`,
   /// serveMetrics).
-  private static Map<String, Handler> metricsPortPages(Map<String, Handler> pages) {
+  private static Map<String, Handler> metricsPortHandlers(Map<String, Handler> pages) {
     return pages.entrySet().stream()
         .filter(page -> page.getKey().matches("/(metrics|health|livez|readyz)(/.*)?"))
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private static Map<String, Handler> pages(
+  private static Map<String, Handler> httpHandlersByPath(
       LongPage.Permits permits, MemberHealth health, Metrics metrics) {
     Map<String, Handler> pages = new HashMap<>();
     pages.put("/health", new GetOnly(new HealthHandler(health, metrics)));
     ProbeHandler.livez(health, metrics).addTo(pages);
     ProbeHandler.readyz(health, metrics).addTo(pages);
-    new ProcessPages(permits, metrics).addTo(pages);
+    new ProcessPages(permits, metrics).registerRoutes(pages);
     return pages;
   }
 }

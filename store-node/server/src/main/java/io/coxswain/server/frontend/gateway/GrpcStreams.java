@@ -83,7 +83,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    ChunkSink.OPENING.set(open(context, streamId, headers));
+    ChunkSink.OPENING.set(attachOutlet(context, streamId, headers));
     try {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     } finally {
@@ -104,7 +104,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    ChunkSink.OPENING.set(open(context, streamId, headers));
+    ChunkSink.OPENING.set(attachOutlet(context, streamId, headers));
     try {
       super.onHeadersRead(
           context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
@@ -121,8 +121,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     Outlet outlet = stream == null ? null : stream.getProperty(outlets);
     if (stream != null && outlet != null) {
       int frameBytes = data.readableBytes() + padding;
-      if (!outlet.tryRetain(data.readableBytes(), flow.unconsumedBytes(stream) - frameBytes)) {
-        refuse(context, streamId);
+      if (!outlet.tryReserveForFrame(data.readableBytes(), flow.unconsumedBytes(stream) - frameBytes)) {
+        rejectStream(context, streamId);
         return frameBytes;
       }
       trackPartialMessage(outlet, data, endOfStream);
@@ -130,7 +130,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     return super.onDataRead(context, streamId, data, padding, endOfStream);
   }
 
-  private Outlet open(ChannelHandlerContext context, int streamId, Http2Headers headers) {
+  private Outlet attachOutlet(ChannelHandlerContext context, int streamId, Http2Headers headers) {
     Outlet outlet = new Outlet(context, streamId, headers.path());
     Http2Stream stream = h2.connection().stream(streamId);
     if (stream != null && stream.getProperty(outlets) == null) {
@@ -162,8 +162,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
   }
 
   /// Rejects the stream with etcd's "too many requests" error, bypassing gRPC.
-  private void refuse(ChannelHandlerContext context, int streamId) {
-    ClientConnection.of(context.channel()).input().onStreamRejected();
+  private void rejectStream(ChannelHandlerContext context, int streamId) {
+    ClientConnection.of(context.channel()).pacedInput().onStreamRejected();
     Status status = Faults.toStatus(new RequestFailed(WireError.TOO_MANY_REQUESTS));
     Http2Headers trailers =
         new DefaultHttp2Headers()
@@ -199,7 +199,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
 
     /// Reserves memory for the request that the call retains, and for messages that gRPC buffers
     /// until the service requests them. Returns false if the memory is not available.
-    boolean tryRetain(int newBytes, int bufferedBytes) {
+    boolean tryReserveForFrame(int newBytes, int bufferedBytes) {
       receivedBytes += newBytes;
       if (receivedBytes <= InboundBudget.SMALL_REQUEST_BYTES) {
         return true;
@@ -211,7 +211,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
 
     @Override
-    public boolean retainOrReject(long parsedBytes) {
+    public boolean reserveOrReject(long parsedBytes) {
       if (h2.connection().stream(streamId) == null) {
         return false;
       }
@@ -224,12 +224,12 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
 
     InboundBudget.Sender sender() {
-      return flow.sender(context, streamId, () -> refuse(context, streamId));
+      return flow.createSenderControl(context, streamId, () -> rejectStream(context, streamId));
     }
 
     private boolean tryReserve(long wireBytes) {
       if (retained == null) {
-        retained = inbound.openRequests().open(origin.holder(), this::reset);
+        retained = inbound.openRequests().newReservation(origin.holder(), this::reset);
       }
       return retained.tryResize(inbound.retainedCost(wireBytes) + objectBytes);
     }
@@ -255,7 +255,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       var _ =
           h2.encoder()
               .writeData(context, streamId, data, 0, false, context.newPromise())
-              .addListener(done -> sent.done(done.isSuccess()));
+              .addListener(done -> sent.onComplete(done.isSuccess()));
       h2.flush(context);
     }
 

@@ -28,7 +28,7 @@ public final class HttpPort implements AutoCloseable {
             .group(loops.group())
             .channelFactory(
                 router
-                    .inbound()
+                    .inboundBudget()
                     .connections()
                     .channelFactory(Sockets.serverChannelType(address), true))
             .childHandler(

@@ -45,13 +45,13 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   }
 
   @Override
-  public Executor background(Holder holder) {
+  public Executor backgroundExecutor(Holder holder) {
     BackgroundSteps steps = background.get(ThreadExecutorMap.currentExecutor());
     return steps == null ? current() : task -> steps.submit(holder, task);
   }
 
   @Override
-  public Executor after(Duration delay) {
+  public Executor delayedExecutor(Duration delay) {
     EventExecutor here = ThreadExecutorMap.currentExecutor();
     return here == null
         ? current()

@@ -19,7 +19,7 @@ final class PacerTimer {
   private final Pacer pacer;
   private final Clock clock;
   private final Runnable releaseWrites;
-  private int turn;
+  private int loopIndex;
   private long turnNanos;
   private long releasedNanos;
   private long sizedNanos;
@@ -46,7 +46,7 @@ final class PacerTimer {
 
   private void schedule(long nanos) {
     long due = clock.nanoTime() + nanos;
-    var _ = loops.get(turn).schedule(() -> tick(due), nanos, TimeUnit.NANOSECONDS);
+    var _ = loops.get(loopIndex).schedule(() -> tick(due), nanos, TimeUnit.NANOSECONDS);
   }
 
   private void tick(long dueNanos) {
@@ -55,21 +55,21 @@ final class PacerTimer {
     }
     long now = clock.nanoTime();
     long next = pacer.tick(Math.max(0, now - dueNanos));
-    sizeHeap(now);
+    updateHeapSizing(now);
     if (now + next - releasedNanos > Pacing.WRITE_BATCH_NANOS) {
       releasedNanos = now;
-      loops.get(turn).execute(releaseWrites);
+      loops.get(loopIndex).execute(releaseWrites);
     }
     if (now + next - turnNanos > Pacing.RETRY_NANOS) {
       turnNanos = now;
-      turn = (turn + 1) % loops.size();
+      loopIndex = (loopIndex + 1) % loops.size();
     }
     schedule(next);
   }
 
   /// Lets the heap grow while pacing is active, because the garbage from one tenant's request flood
   /// causes GC pauses for all tenants.
-  private void sizeHeap(long nowNanos) {
+  private void updateHeapSizing(long nowNanos) {
     if ((wasPacing || pacer.isPacing()) && nowNanos - sizedNanos > SIZING_NANOS) {
       sizedNanos = nowNanos;
       wasPacing = pacer.isPacing();

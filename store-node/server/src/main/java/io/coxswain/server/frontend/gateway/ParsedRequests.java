@@ -27,7 +27,7 @@ final class ParsedRequests implements ServerInterceptor {
   /// The memory account of a call's stream.
   interface Account {
     /// Reserves memory until the call ends, or rejects the call and returns false.
-    boolean retainOrReject(long objectBytes);
+    boolean reserveOrReject(long objectBytes);
   }
 
   @Override
@@ -42,8 +42,8 @@ final class ParsedRequests implements ServerInterceptor {
 
       @Override
       public void onMessage(Q request) {
-        long bytes = objectBytes(request);
-        rejected |= bytes > InboundBudget.SMALL_REQUEST_BYTES && !account.retainOrReject(bytes);
+        long bytes = estimateObjectBytes(request);
+        rejected |= bytes > InboundBudget.SMALL_REQUEST_BYTES && !account.reserveOrReject(bytes);
         if (!rejected) {
           super.onMessage(request);
         }
@@ -58,30 +58,30 @@ final class ParsedRequests implements ServerInterceptor {
     };
   }
 
-  private static long objectBytes(Object value) {
+  private static long estimateObjectBytes(Object value) {
     return switch (value) {
       case Message message ->
-          OBJECT_BYTES + unknownBytes(message.getUnknownFields()) + fieldBytes(message);
-      case UnknownFieldSet group -> UNKNOWN_FIELD_BYTES + unknownBytes(group);
-      case List<?> repeated -> sum(repeated);
+          OBJECT_BYTES + estimateUnknownFieldBytes(message.getUnknownFields()) + estimateFieldBytes(message);
+      case UnknownFieldSet group -> UNKNOWN_FIELD_BYTES + estimateUnknownFieldBytes(group);
+      case List<?> repeated -> sumObjectBytes(repeated);
       default -> OBJECT_BYTES;
     };
   }
 
   /// Estimates the heap overhead of a message's fields. Frequent request types have their own
   /// cases, because protobuf reflection is slow.
-  private static long fieldBytes(Message message) {
+  private static long estimateFieldBytes(Message message) {
     return switch (message) {
       case PutRequest _, RangeRequest _, DeleteRangeRequest _, Compare _ -> 0;
       case TxnRequest txn ->
-          sum(txn.getCompareList()) + sum(txn.getSuccessList()) + sum(txn.getFailureList());
-      case RequestOp op when op.hasRequestPut() -> objectBytes(op.getRequestPut());
-      case RequestOp op when op.hasRequestRange() -> objectBytes(op.getRequestRange());
-      default -> sum(message.getAllFields().values());
+          sumObjectBytes(txn.getCompareList()) + sumObjectBytes(txn.getSuccessList()) + sumObjectBytes(txn.getFailureList());
+      case RequestOp op when op.hasRequestPut() -> estimateObjectBytes(op.getRequestPut());
+      case RequestOp op when op.hasRequestRange() -> estimateObjectBytes(op.getRequestRange());
+      default -> sumObjectBytes(message.getAllFields().values());
     };
   }
 
-  private static long unknownBytes(UnknownFieldSet unknown) {
+  private static long estimateUnknownFieldBytes(UnknownFieldSet unknown) {
     if (unknown.isEmpty()) {
       return 0;
     }
@@ -89,7 +89,7 @@ final class ParsedRequests implements ServerInterceptor {
     for (UnknownFieldSet.Field field : unknown.asMap().values()) {
       bytes +=
           UNKNOWN_FIELD_BYTES
-              + sum(
+              + sumObjectBytes(
                   List.of(
                       field.getVarintList(),
                       field.getFixed32List(),
@@ -100,10 +100,10 @@ final class ParsedRequests implements ServerInterceptor {
     return bytes;
   }
 
-  private static long sum(Collection<?> values) {
+  private static long sumObjectBytes(Collection<?> values) {
     long bytes = 0;
     for (Object value : values) {
-      bytes += objectBytes(value);
+      bytes += estimateObjectBytes(value);
     }
     return bytes;
   }

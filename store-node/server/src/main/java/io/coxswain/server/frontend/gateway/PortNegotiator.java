@@ -17,11 +17,11 @@ final class PortNegotiator {
   private PortNegotiator() {}
 
   /// Returns the connection setup for a port that serves gRPC, HTTP/1.1 and JSON.
-  static ServerCredentials allProtocols(
+  static ServerCredentials forAllProtocols(
       HttpRouter router, PortSecurity security, Set<String> clientStreamingPaths) {
     Http1 http1 = new Http1(router);
-    InboundBudget inbound = router.inbound();
-    return GrpcConnection.negotiatedBy(grpc -> {
+    InboundBudget inbound = router.inboundBudget();
+    return GrpcConnection.credentialsWithHandler(grpc -> {
       Http2ConnectionHandler h2 = grpc.http2();
       InboundFlow flow = InboundFlow.install(h2);
       h2.decoder().frameListener(new GrpcStreams(h2, flow, inbound, clientStreamingPaths));
@@ -32,9 +32,9 @@ final class PortNegotiator {
   }
 
   /// Returns the connection setup for a port that serves only gRPC.
-  static ServerCredentials grpcOnly(
+  static ServerCredentials forGrpcOnly(
       InboundBudget inbound, PortSecurity security, Set<String> clientStreamingPaths) {
-    return GrpcConnection.negotiatedBy(grpc -> {
+    return GrpcConnection.credentialsWithHandler(grpc -> {
       Http2ConnectionHandler h2 = grpc.http2();
       h2.decoder()
           .frameListener(

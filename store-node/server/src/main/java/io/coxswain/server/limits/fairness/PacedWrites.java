@@ -37,11 +37,11 @@ public final class PacedWrites {
 
   /// Charges the write to `holder` and returns true if it may proceed immediately. Otherwise the
   /// caller must [#enqueue] it.
-  public boolean tryPass(Holder holder, long cost) {
+  public boolean tryAdmit(Holder holder, long cost) {
     if (pacing.mustWait(holder, Work.WRITE) || (!queues.isEmpty() && queues.containsKey(holder))) {
       return false;
     }
-    pacing.charge(holder, Work.WRITE, WriteCost.nanos(cost));
+    pacing.charge(holder, Work.WRITE, WriteCost.estimateCpuNanos(cost));
     return true;
   }
 
@@ -61,16 +61,16 @@ public final class PacedWrites {
   }
 
   /// Releases the writes that the allowances cover, and rejects those that have waited too long.
-  public void release() {
+  public void releaseAllowedWrites() {
     if (!queues.isEmpty()) {
-      takeAllowed().forEach(write -> write.allowed.complete(null));
-      overdue()
+      dequeueAllowedWrites().forEach(write -> write.allowed.complete(null));
+      timedOutWrites()
           .forEach(write ->
               write.allowed.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
     }
   }
 
-  private synchronized List<Write> takeAllowed() {
+  private synchronized List<Write> dequeueAllowedWrites() {
     List<Write> allowed = new ArrayList<>();
     queues.forEach((holder, queue) -> {
       while (!pacing.mustWait(holder, Work.WRITE)) {
@@ -79,14 +79,14 @@ public final class PacedWrites {
           queues.remove(holder);
           return;
         }
-        pacing.charge(holder, Work.WRITE, WriteCost.nanos(next.cost));
+        pacing.charge(holder, Work.WRITE, WriteCost.estimateCpuNanos(next.cost));
         allowed.add(next);
       }
     });
     return allowed;
   }
 
-  private synchronized List<Write> overdue() {
+  private synchronized List<Write> timedOutWrites() {
     long earliest = clock.nanoTime() - WriteScheduler.WAIT_MAX.toNanos();
     return waiting.stream().takeWhile(write -> write.sinceNanos - earliest <= 0).toList();
   }

@@ -45,7 +45,7 @@ final class ProposalWindow {
   private int samples;
 
   /// The largest cost that was already in flight when a write of this round was proposed.
-  private long mostAhead;
+  private long peakInFlight;
 
   private boolean wasFull;
 
@@ -63,10 +63,10 @@ final class ProposalWindow {
     return probeRoundsLeft > 0;
   }
 
-  /// @param ahead the work in flight without this write
-  void onProposed(long ahead, long cost) {
-    mostAhead = Math.max(mostAhead, ahead);
-    wasFull |= ahead + cost >= size();
+  /// @param inFlight the work in flight without this write
+  void onProposed(long inFlight, long cost) {
+    peakInFlight = Math.max(peakInFlight, inFlight);
+    wasFull |= inFlight + cost >= size();
   }
 
   void onApplied(long proposedNanos, long nowNanos) {
@@ -81,7 +81,7 @@ final class ProposalWindow {
       roundStartNanos = nowNanos;
       latencySumNanos = 0;
       samples = 0;
-      mostAhead = 0;
+      peakInFlight = 0;
       wasFull = false;
     }
   }
@@ -111,7 +111,7 @@ final class ProposalWindow {
       next = size * Math.clamp((baselineNanos * TOLERANCE + SLACK_NANOS) / latencyNanos, 0.5, 2);
     } else {
       double burst = MIN + WriteCost.REQUEST * baselineNanos / BURST_NANOS_PER_WRITE;
-      next = Math.max((double) Math.min(size, 2 * mostAhead), burst);
+      next = Math.max((double) Math.min(size, 2 * peakInFlight), burst);
     }
     size = Math.clamp((long) next, MIN, max);
   }

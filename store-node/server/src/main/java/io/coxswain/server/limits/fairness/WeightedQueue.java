@@ -25,14 +25,14 @@ final class WeightedQueue<T> {
   /// its own.
   private final NavigableSet<FlowState> idle = new TreeSet<>(earliestFirst);
 
-  private double now;
+  private double virtualTime;
   private long created;
 
   private final class FlowState {
     private final Flow flow;
     private final long number = created++;
     private final SequencedMap<T, Long> costs = new LinkedHashMap<>();
-    private double time = now;
+    private double time = virtualTime;
 
     FlowState(Flow flow) {
       this.flow = flow;
@@ -75,10 +75,10 @@ final class WeightedQueue<T> {
     if (next == null) {
       flows.clear();
       idle.clear();
-      now = 0;
+      virtualTime = 0;
       return null;
     }
-    now = next.time;
+    virtualTime = next.time;
     Map.Entry<T, Long> first = next.costs.pollFirstEntry();
     charge(next, first.getValue());
     forgetIdleFlows();
@@ -91,7 +91,7 @@ final class WeightedQueue<T> {
   }
 
   private void forgetIdleFlows() {
-    while (!idle.isEmpty() && idle.first().time <= now) {
+    while (!idle.isEmpty() && idle.first().time <= virtualTime) {
       flows.remove(idle.removeFirst().flow);
     }
   }

@@ -25,7 +25,7 @@ public final class WriteCost {
 
   /// Estimates the CPU time of a write of this cost. The real time cannot be measured, because it
   /// is spread over threads and members.
-  static long nanos(long cost) {
+  static long estimateCpuNanos(long cost) {
     return REQUEST_NANOS + (cost - REQUEST) * NANOS_PER_BYTE;
   }
 

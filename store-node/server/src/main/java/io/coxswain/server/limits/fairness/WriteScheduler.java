@@ -77,14 +77,14 @@ public final class WriteScheduler {
 
     /// Returns a future that completes, on any thread, when the write may be proposed. Unless the
     /// future fails, the caller must later call [#release].
-    public CompletableFuture<Void> admitted() {
+    public CompletableFuture<Void> whenAdmitted() {
       return admitted;
     }
 
     /// Cancels the write if it is still queued. An admitted write stays in the window, because it
     /// is applied whether or not its client waits.
     public void cancel() {
-      if (leaveQueue(this)) {
+      if (removeFromQueue(this)) {
         admitted.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
       }
     }
@@ -102,7 +102,7 @@ public final class WriteScheduler {
         }
         return;
       }
-      leaveWindow(this, applied).forEach(next -> next.admitted.complete(null));
+      releaseAndAdmitWaiting(this, applied).forEach(next -> next.admitted.complete(null));
     }
   }
 
@@ -110,7 +110,7 @@ public final class WriteScheduler {
   public Ticket submit(Supplier<Flow> flow, long cost) {
     Ticket ticket = new Ticket(cost);
     boolean adapting = adaptive.getAsBoolean();
-    if (!adapting && !contended && hasRoom(false)) {
+    if (!adapting && !contended && windowHasCapacity(false)) {
       admit(ticket, false);
       return ticket;
     }
@@ -120,7 +120,7 @@ public final class WriteScheduler {
   private synchronized Ticket admitOrQueue(Ticket ticket, Supplier<Flow> flow, boolean adapting) {
     long cost = ticket.cost;
     contended = true;
-    if (waiting.isEmpty() && hasRoom(adapting)) {
+    if (waiting.isEmpty() && windowHasCapacity(adapting)) {
       admit(ticket, adapting);
       return ticket;
     }
@@ -142,7 +142,7 @@ public final class WriteScheduler {
   }
 
   /// How long the oldest write has been in the queue, or 0 if it is empty.
-  public synchronized long oldestNanos() {
+  public synchronized long oldestWaitNanos() {
     return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.firstEntry().getKey().sinceNanos;
   }
 
@@ -153,7 +153,7 @@ public final class WriteScheduler {
     synchronized (this) {
       long earliest = clock.nanoTime() - WAIT_MAX.toNanos();
       late = waiting.keySet().stream().takeWhile(each -> each.sinceNanos - earliest <= 0).toList();
-      late.forEach(this::leaveQueue);
+      late.forEach(this::removeFromQueue);
       // Report TIMEOUT if no write was applied during the wait: the cluster is then unavailable,
       // not overloaded.
       error = lastAppliedNanos - earliest > 0 ? WireError.TOO_MANY_REQUESTS : WireError.TIMEOUT;
@@ -161,7 +161,7 @@ public final class WriteScheduler {
     late.forEach(each -> each.admitted.completeExceptionally(new RequestFailed(error)));
   }
 
-  private boolean hasRoom(boolean adapting) {
+  private boolean windowHasCapacity(boolean adapting) {
     return inFlight.get() < (adapting ? window.size() : WINDOW_MAX);
   }
 
@@ -174,7 +174,7 @@ public final class WriteScheduler {
     inFlight.addAndGet(ticket.cost);
   }
 
-  private synchronized boolean leaveQueue(Ticket ticket) {
+  private synchronized boolean removeFromQueue(Ticket ticket) {
     Flow flow = waiting.remove(ticket);
     if (flow == null) {
       return false;
@@ -185,7 +185,7 @@ public final class WriteScheduler {
   }
 
   /// Frees the ticket's capacity, and returns the waiting writes that are admitted as a result.
-  private synchronized List<Ticket> leaveWindow(Ticket ticket, boolean applied) {
+  private synchronized List<Ticket> releaseAndAdmitWaiting(Ticket ticket, boolean applied) {
     switch (ticket.state) {
       case BYPASSING -> bypassing -= ticket.cost;
       case IN_FIXED_WINDOW, IN_ADAPTIVE_WINDOW -> inFlight.addAndGet(-ticket.cost);
@@ -206,7 +206,7 @@ public final class WriteScheduler {
   private synchronized List<Ticket> admitWaiting() {
     boolean adapting = adaptive.getAsBoolean();
     List<Ticket> admitted = new ArrayList<>();
-    while (hasRoom(adapting)) {
+    while (windowHasCapacity(adapting)) {
       Ticket next = queue.poll();
       if (next == null) {
         contended = false;

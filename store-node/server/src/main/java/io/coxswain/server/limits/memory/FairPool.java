@@ -26,7 +26,7 @@ public final class FairPool {
   /// Creates a reservation of size 0.
   ///
   /// @param evict frees the resource. It runs at most once, on the thread of the request that displaces it, outside the pool's lock.
-  public Reservation open(Holder holder, Runnable evict) {
+  public Reservation newReservation(Holder holder, Runnable evict) {
     return new Reservation(holder, evict);
   }
 
@@ -39,7 +39,7 @@ public final class FairPool {
   }
 
   /// The number of rejected requests and evicted reservations.
-  public synchronized long rejected() {
+  public synchronized long rejectionCount() {
     return rejected;
   }
 
@@ -75,7 +75,7 @@ public final class FairPool {
           }
         }
         size = wanted;
-        holdings.set(holder, this, size);
+        holdings.setItemSize(holder, this, size);
         used = holdings.total();
       }
       evicted.forEach(each -> each.evict.run());
@@ -87,7 +87,7 @@ public final class FairPool {
       synchronized (FairPool.this) {
         released = true;
         size = 0;
-        holdings.set(holder, this, 0);
+        holdings.setItemSize(holder, this, 0);
         used = holdings.total();
       }
     }
@@ -99,13 +99,13 @@ public final class FairPool {
     List<Reservation> taken = new ArrayList<>();
     long freed = 0;
     while (freed < missing) {
-      SequencedSet<Reservation> largest = holdings.itemsOfLargestAbove(level);
+      SequencedSet<Reservation> largest = holdings.itemsOfLargestHolderAbove(level);
       if (largest.isEmpty()) {
-        taken.reversed().forEach(each -> holdings.set(each.holder, each, each.size));
+        taken.reversed().forEach(each -> holdings.setItemSize(each.holder, each, each.size));
         return List.of();
       }
       Reservation newest = largest.getLast();
-      holdings.set(newest.holder, newest, 0);
+      holdings.setItemSize(newest.holder, newest, 0);
       freed += newest.size;
       taken.add(newest);
     }

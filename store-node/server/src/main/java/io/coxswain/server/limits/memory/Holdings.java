@@ -41,7 +41,7 @@ public final class Holdings<T> {
   }
 
   /// Adds or resizes an item. A size of 0 removes it.
-  public void set(Holder holder, T item, long size) {
+  public void setItemSize(Holder holder, T item, long size) {
     if (sortedChangesLeft > 0 && --sortedChangesLeft == 0) {
       bySize.clear();
     }
@@ -81,7 +81,7 @@ public final class Holdings<T> {
   }
 
   /// A view of the largest holder's items, oldest first. It is empty unless that holder has more than `size`.
-  public SequencedSet<T> itemsOfLargestAbove(long size) {
+  public SequencedSet<T> itemsOfLargestHolderAbove(long size) {
     if (sortedChangesLeft == 0) {
       bySize.addAll(accounts.values());
     }

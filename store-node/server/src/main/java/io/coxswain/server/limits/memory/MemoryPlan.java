@@ -65,7 +65,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   }
 
   /// The largest young generation (`-XX:MaxNewSize`).
-  public long youngBytes() {
+  public long youngGenerationBytes() {
     return Math.min(heapBytes / 4, 96 * MIB);
   }
 
@@ -80,7 +80,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
 
   /// Returns the size of the process when the heap, the socket buffers and RocksDB are full.
   /// Because of their minimum sizes, it exceeds any limit below 342 MiB.
-  public long neededBytes() {
+  public long peakProcessBytes() {
     return heapBytes + directBytes + rocksBytes() + JVM_MIB * MIB;
   }
 
@@ -103,7 +103,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
 
   /// Returns the most entries that a leader keeps in its WAL for a member that receives a snapshot.
   /// Their metadata uses the quarter of the heap that is left for the garbage collector.
-  public long heldEntriesMax() {
+  public long retainedEntriesMax() {
     return heapBytes / 16 / HELD_ENTRY_BYTES;
   }
 

@@ -139,39 +139,39 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
       entry.progressNanos = entry.sinceNanos;
     }
     entry.bytes = bytes;
-    holdings.set(entry.holder, entry, bytes);
+    holdings.setItemSize(entry.holder, entry, bytes);
   }
 
   public void release(T entry) {
     granted.remove(entry);
-    holdings.set(entry.holder, entry, 0);
+    holdings.setItemSize(entry.holder, entry, 0);
   }
 
   /// Returns a copy of the granted entries, oldest first.
-  public List<T> granted() {
+  public List<T> grantedEntries() {
     return List.copyOf(granted);
   }
 
   /// Returns the waiting entries that the owner must cancel and reject.
-  public List<T> timedOut() {
-    return olderThan(limits.timeoutNanos, newEntries.stream()).toList();
+  public List<T> timedOutEntries() {
+    return entriesOlderThan(limits.timeoutNanos, newEntries.stream()).toList();
   }
 
   /// Returns the total size of the entries that have waited for [Limits#congestedNanos()].
   public long congestedBytes() {
     Stream<T> waiting = Stream.concat(continuations.stream(), newEntries.stream());
-    return olderThan(limits.congestedNanos, waiting).mapToLong(Entry::bytes).sum();
+    return entriesOlderThan(limits.congestedNanos, waiting).mapToLong(Entry::bytes).sum();
   }
 
   /// Returns the oldest starved entry of each holder, in round-robin order.
-  public List<T> starved() {
+  public List<T> oldestStarvedEntryPerHolder() {
     Stream<T> oldest = newEntries.holderQueues().stream().map(SequencedSet::getFirst);
-    return olderThan(limits.starvedNanos, oldest).toList();
+    return entriesOlderThan(limits.starvedNanos, oldest).toList();
   }
 
   /// Returns the oldest starved entry whose holder has no memory, or null.
-  public @Nullable T starvedWithoutMemory() {
-    return olderThan(limits.starvedNanos, newEntriesByAge.stream())
+  public @Nullable T findStarvedEntryOfEmptyHolder() {
+    return entriesOlderThan(limits.starvedNanos, newEntriesByAge.stream())
         .filter(each -> holdings.heldBy(each.holder) == 0)
         .findFirst()
         .orElse(null);
@@ -181,12 +181,12 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
   /// holder's grants that are at least [Limits#starvedNanos()] old, provided that it holds more
   /// than both its share and what the starved entry's holder would hold. This catches clients that
   /// are very slow but never stall.
-  public List<T> evictableFor(T starved) {
+  public List<T> evictionCandidatesFor(T starved) {
     long level = Math.max(holdings.heldBy(starved.holder) + starved.bytes, limits.share);
-    return olderThan(limits.starvedNanos, holdings.itemsOfLargestAbove(level).stream()).toList();
+    return entriesOlderThan(limits.starvedNanos, holdings.itemsOfLargestHolderAbove(level).stream()).toList();
   }
 
-  private Stream<T> olderThan(long nanos, Stream<T> entries) {
+  private Stream<T> entriesOlderThan(long nanos, Stream<T> entries) {
     long now = nanoTime.getAsLong();
     return entries.filter(each -> now - each.sinceNanos >= nanos);
   }

@@ -50,7 +50,7 @@ final class Account {
   }
 
   /// Returns the moving average of the account's CPU use, as a fraction of one CPU.
-  double load() {
+  double cpuLoad() {
     return load;
   }
 
@@ -59,7 +59,7 @@ final class Account {
   }
 
   /// The largest share of one CPU that one kind of work took in the last round.
-  double largestShare() {
+  double largestCpuShare() {
     return buckets.values().stream().mapToDouble(bucket -> bucket.lastRound).max().orElse(0);
   }
 
@@ -84,7 +84,7 @@ final class Account {
   ///
   /// @param perWeight the allowance per unit of weight for each kind of work, as a fraction of one
   ///     CPU
-  void pace(Map<Work, Double> perWeight) {
+  void setAllowances(Map<Work, Double> perWeight) {
     perWeight.forEach((work, share) -> {
       bucket(work).allowance = share * weight;
       if (!paced) {
@@ -123,7 +123,7 @@ final class Account {
     bucket.balanceNanos = Math.max(-DEBT_NANOS_MAX, bucket.balanceNanos - nanos);
   }
 
-  void refill(long elapsedNanos) {
+  void refillTokens(long elapsedNanos) {
 
     buckets.forEach((work, bucket) ->
         bucket.balanceNanos =

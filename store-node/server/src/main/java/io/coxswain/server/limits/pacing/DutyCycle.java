@@ -29,11 +29,11 @@ final class DutyCycle {
   private long resolutionNanos = RESOLUTION_NANOS_MAX;
   private int samples;
 
-  double share() {
+  double cpuShare() {
     return share;
   }
 
-  void sample(long delayNanos) {
+  void recordDelay(long delayNanos) {
     delaySumNanos += delayNanos;
     resolutionNanos = Math.min(resolutionNanos, delayNanos);
     samples++;
@@ -44,7 +44,7 @@ final class DutyCycle {
   ///
   /// @param used the largest CPU fraction that a paced user consumed. A reduction starts from this
   ///     value, because removing unused allowance has no effect.
-  void adapt(double used) {
+  void adaptToDelay(double used) {
     double delay = (double) delaySumNanos / samples - resolutionNanos;
     double next =
         delay > TARGET_NANOS

@@ -63,7 +63,7 @@ public final class Pacer implements Pacing {
   }
 
   @Override
-  public boolean isShared() {
+  public boolean hasCompetingUsers() {
     return shared;
   }
 
@@ -74,7 +74,7 @@ public final class Pacer implements Pacing {
 
   @Override
   public boolean mustWait(Holder holder, Work work) {
-    return pacing && isOverdrawn(holder, work);
+    return pacing && isOutOfTokens(holder, work);
   }
 
   @Override
@@ -87,7 +87,7 @@ public final class Pacer implements Pacing {
   }
 
   @Override
-  public void run(Holder holder, Work work, Runnable task) {
+  public void runAndCharge(Holder holder, Work work, Runnable task) {
     // Measure only if the member is shared, because reading the CPU time is a system call.
     boolean timed = shared;
     long start = timed ? clock.threadCpuNanos() : 0;
@@ -97,7 +97,7 @@ public final class Pacer implements Pacing {
 
   /// The duty cycle, or 0 if nobody is paced.
   public synchronized double dutyCycle() {
-    return pacing ? duty.share() : 0;
+    return pacing ? duty.cpuShare() : 0;
   }
 
   /// Refills the allowances and adapts them.
@@ -106,8 +106,8 @@ public final class Pacer implements Pacing {
   /// @return the time until the next call
   public synchronized long tick(long delayNanos) {
     long now = clock.nanoTime();
-    duty.sample(delayNanos);
-    accounts.values().forEach(account -> account.refill(now - tickNanos));
+    duty.recordDelay(delayNanos);
+    accounts.values().forEach(account -> account.refillTokens(now - tickNanos));
     tickNanos = now;
     if (now - roundStartNanos >= ROUND_NANOS) {
       endRound(now - roundStartNanos);
@@ -145,7 +145,7 @@ public final class Pacer implements Pacing {
     }
     shared = accounts.size() > 1 && accounts.values().stream().anyMatch(Account::isTenant);
     for (Account account : accounts.values()) {
-      if (account.load() > HEAVY_LOAD && account.loadPerWeight() > HEAVY_RATIO * lightest) {
+      if (account.cpuLoad() > HEAVY_LOAD && account.loadPerWeight() > HEAVY_RATIO * lightest) {
         account.markHeavy();
       }
     }
@@ -165,26 +165,26 @@ public final class Pacer implements Pacing {
     }
     int leastWeight =
         Stream.concat(heavy.stream(), quiet.stream()).mapToInt(Account::weight).min().orElseThrow();
-    duty.adapt(largest(heavy, each -> each.largestShare() / each.weight()) * leastWeight);
+    duty.adaptToDelay(maxOf(heavy, each -> each.largestCpuShare() / each.weight()) * leastWeight);
     Map<Work, Double> perWeight = new EnumMap<>(Work.class);
     for (Work work : Work.values()) {
-      double ofQuiet = largest(quiet, each -> floorPerWeight(each, work));
-      perWeight.put(work, Math.max(duty.share() / leastWeight, ofQuiet));
+      double ofQuiet = maxOf(quiet, each -> minAllowancePerWeight(each, work));
+      perWeight.put(work, Math.max(duty.cpuShare() / leastWeight, ofQuiet));
     }
-    heavy.forEach(account -> account.pace(perWeight));
+    heavy.forEach(account -> account.setAllowances(perWeight));
   }
 
   /// Returns the minimum allowance: a paced user never gets less of a kind of work than the quiet
   /// tenant uses. If that tenant is busy too, its total load is the minimum.
-  private static double floorPerWeight(Account quiet, Work work) {
-    return quiet.load() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
+  private static double minAllowancePerWeight(Account quiet, Work work) {
+    return quiet.cpuLoad() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
   }
 
-  private static double largest(List<Account> some, ToDoubleFunction<Account> figure) {
+  private static double maxOf(List<Account> some, ToDoubleFunction<Account> figure) {
     return some.stream().mapToDouble(figure).max().orElseThrow();
   }
 
-  private synchronized boolean isOverdrawn(Holder holder, Work work) {
+  private synchronized boolean isOutOfTokens(Holder holder, Work work) {
     Tenant tenant = tenantOf(holder);
     Account account = accounts.get(tenant == null ? holder : tenant.getName());
     return account != null && account.mustWait(work);

@@ -12,7 +12,7 @@ public interface Pacing {
   long WRITE_BATCH_NANOS = 100_000_000;
 
   /// Whether a tenant and another user are both active.
-  boolean isShared();
+  boolean hasCompetingUsers();
 
   /// Whether any holder is limited to an allowance.
   boolean isPacing();
@@ -24,5 +24,5 @@ public interface Pacing {
   void charge(Holder holder, Work work, long nanos);
 
   /// Runs a task at once, and charges the CPU time that it takes.
-  void run(Holder holder, Work work, Runnable task);
+  void runAndCharge(Holder holder, Work work, Runnable task);
 }

@@ -25,7 +25,7 @@ public final class TenantMeters {
   /// @return true if it may be created; the caller must then call [#closeWatcher] exactly once
   public synchronized boolean tryOpenWatcher(Tenants tenants, String user) {
     Tenant tenant = tenants.ofUser(user).orElse(null);
-    if (tenant != null && TenantResource.WATCHERS.exceeds(tenant, watchersOf(tenant) + 1)) {
+    if (tenant != null && TenantResource.WATCHERS.exceedsLimit(tenant, watchersOf(tenant) + 1)) {
       countExceeded(new TenantExcess(tenant, TenantResource.WATCHERS));
       if (tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE) {
         return false;
@@ -55,12 +55,12 @@ public final class TenantMeters {
   public TenantUsage usage(Tenant tenant, TenantResource resource, long used) {
     return TenantUsage.newBuilder()
         .setUsed(used)
-        .setRejected(count(tenant, resource, TenantMode.TENANT_MODE_ENFORCE))
-        .setWouldReject(count(tenant, resource, TenantMode.TENANT_MODE_OBSERVE))
+        .setRejected(exceededCount(tenant, resource, TenantMode.TENANT_MODE_ENFORCE))
+        .setWouldReject(exceededCount(tenant, resource, TenantMode.TENANT_MODE_OBSERVE))
         .build();
   }
 
-  private long count(Tenant tenant, TenantResource resource, TenantMode mode) {
+  private long exceededCount(Tenant tenant, TenantResource resource, TenantMode mode) {
     return exceeded.getOrDefault(new Series(tenant.getName(), resource, mode), 0L);
   }
 
@@ -79,7 +79,7 @@ public final class TenantMeters {
   }
 
   /// Drops the counts of deleted tenants.
-  public void retain(Tenants tenants) {
-    exceeded.keySet().removeIf(series -> tenants.named(series.tenant()).isEmpty());
+  public void removeDeletedTenants(Tenants tenants) {
+    exceeded.keySet().removeIf(series -> tenants.findByName(series.tenant()).isEmpty());
   }
 }

@@ -27,7 +27,7 @@ public enum TenantResource {
   }
 
   /// Whether an amount is above the tenant's limit.
-  public boolean exceeds(Tenant tenant, long amount) {
+  public boolean exceedsLimit(Tenant tenant, long amount) {
     long limit = limitOf(tenant);
     return limit > 0 && amount > limit;
   }

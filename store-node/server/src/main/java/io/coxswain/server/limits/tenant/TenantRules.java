@@ -41,7 +41,7 @@ public final class TenantRules {
         "it may have at most %d users and %d prefixes".formatted(LIST_MAX, LIST_MAX));
     require(
         tenant,
-        tenant.getUsersList().stream().allMatch(TenantRules::isUserName),
+        tenant.getUsersList().stream().allMatch(TenantRules::isValidUserName),
         "a user name must have 1 to %d bytes".formatted(USER_BYTES_MAX));
     require(
         tenant,
@@ -87,21 +87,21 @@ public final class TenantRules {
   }
 
   /// Whether a tenant can have a user of this name.
-  public static boolean isUserName(String user) {
+  public static boolean isValidUserName(String user) {
     return !user.isEmpty() && Utf8.encodedLength(user) <= USER_BYTES_MAX;
   }
 
   /// Returns why a valid tenant cannot be added or updated, or empty if it can. This determines the
   /// result of a Raft entry, so changing it requires a new feature level.
-  public static Optional<String> conflict(Collection<Tenant> existing, Tenant tenant) {
+  public static Optional<String> findConflict(Collection<Tenant> existing, Tenant tenant) {
     List<Tenant> others =
         existing.stream().filter(other -> !other.getName().equals(tenant.getName())).toList();
-    return overflow(others, tenant)
-        .or(() -> others.stream().flatMap(other -> overlaps(other, tenant)).findFirst())
+    return findCapacityConflict(others, tenant)
+        .or(() -> others.stream().flatMap(other -> findOverlaps(other, tenant)).findFirst())
         .map(why -> "cannot set tenant %s: %s".formatted(tenant.getName(), why));
   }
 
-  private static Optional<String> overflow(List<Tenant> others, Tenant tenant) {
+  private static Optional<String> findCapacityConflict(List<Tenant> others, Tenant tenant) {
     if (others.size() >= TENANTS_MAX) {
       return Optional.of(
           "the cluster has the maximum of %d tenants; remove one first".formatted(TENANTS_MAX));
@@ -113,7 +113,7 @@ public final class TenantRules {
         : Optional.empty();
   }
 
-  private static Stream<String> overlaps(Tenant other, Tenant tenant) {
+  private static Stream<String> findOverlaps(Tenant other, Tenant tenant) {
     Stream<String> users =
         tenant.getUsersList().stream()
             .filter(other.getUsersList()::contains)
@@ -133,8 +133,8 @@ public final class TenantRules {
     return "\"%s%s\"".formatted(SafeText.key(head), head.size() < text.size() ? "..." : "");
   }
 
-  private static void require(Tenant tenant, boolean holds, String rule) {
-    if (!holds) {
+  private static void require(Tenant tenant, boolean condition, String rule) {
+    if (!condition) {
       throw new IllegalArgumentException(
           "tenant %s is invalid: %s".formatted(tenant.getName(), rule));
     }

@@ -41,7 +41,7 @@ public final class Tenants {
     // The map is sorted bytewise, so every prefix is added after its ancestors.
     owners.forEach((bytes, owner) -> {
       List<Tenant> covering =
-          Stream.concat(Stream.of(owner), covering(bytes).stream()).distinct().toList();
+          Stream.concat(Stream.of(owner), tenantsOfKey(bytes).stream()).distinct().toList();
       prefixes.put(bytes, new Prefix(bytes, longestPrefixOf(bytes), covering));
     });
   }
@@ -55,7 +55,7 @@ public final class Tenants {
   public static List<KeyRange> rangesOf(Tenant tenant) {
     KeyRangeSet keys = new KeyRangeSet();
     tenant.getPrefixesList().forEach(prefix -> keys.add(KeyRange.ofPrefix(prefix)));
-    return keys.within(KeyRange.ALL);
+    return keys.intersection(KeyRange.ALL);
   }
 
   public boolean isEmpty() {
@@ -71,7 +71,7 @@ public final class Tenants {
     return Collections.unmodifiableCollection(byName.values());
   }
 
-  public Optional<Tenant> named(String name) {
+  public Optional<Tenant> findByName(String name) {
     return Optional.ofNullable(byName.get(name));
   }
 
@@ -80,7 +80,7 @@ public final class Tenants {
   }
 
   /// The tenants that a key counts toward, starting with the one that has the longest prefix.
-  public List<Tenant> covering(ByteString key) {
+  public List<Tenant> tenantsOfKey(ByteString key) {
     Prefix longest = longestPrefixOf(key);
     return longest == null ? List.of() : longest.tenants();
   }
@@ -92,7 +92,7 @@ public final class Tenants {
   /// @param user empty without authentication
   /// @param firstKey empty if the request has no key
   public Optional<Tenant> ofRequest(String user, ByteString firstKey) {
-    List<Tenant> covering = firstKey.isEmpty() ? List.of() : covering(firstKey);
+    List<Tenant> covering = firstKey.isEmpty() ? List.of() : tenantsOfKey(firstKey);
     return !covering.isEmpty() && covering.getFirst().getUsersCount() == 0
         ? Optional.of(covering.getFirst())
         : ofUser(user);

@@ -43,11 +43,11 @@ public final class KeySizes {
     keys++;
     bytes += size;
     if (largestKeys.size() < limit || size > largestKeys.element().getBytes()) {
-      ByteString name = Prefixes.head(key, NAME_BYTES_MAX);
-      keep(largestKeys, KeysSize.newBuilder().setName(name).setKeys(1).setBytes(size));
+      ByteString name = Prefixes.copyFirstBytes(key, NAME_BYTES_MAX);
+      addIfAmongLargest(largestKeys, KeysSize.newBuilder().setName(name).setKeys(1).setBytes(size));
     }
     while (!open.isEmpty() && !key.startsWith(open.element().getName())) {
-      keep(largestPrefixes, open.pop());
+      addIfAmongLargest(largestPrefixes, open.pop());
     }
     ByteString prefix = prefixes.of(key);
     if (open.isEmpty() || !open.element().getName().equals(prefix)) {
@@ -60,24 +60,24 @@ public final class KeySizes {
   /// Returns the result. Call it after the last key.
   public MeasureKeysResponse finish() {
     while (!open.isEmpty()) {
-      keep(largestPrefixes, open.pop());
+      addIfAmongLargest(largestPrefixes, open.pop());
     }
     return MeasureKeysResponse.newBuilder()
         .setKeys(keys)
         .setBytes(bytes)
-        .addAllPrefixes(sorted(largestPrefixes))
-        .addAllLargest(sorted(largestKeys))
+        .addAllPrefixes(sortLargestFirst(largestPrefixes))
+        .addAllLargest(sortLargestFirst(largestKeys))
         .build();
   }
 
-  private void keep(Queue<KeysSize> largest, KeysSize.Builder candidate) {
+  private void addIfAmongLargest(Queue<KeysSize> largest, KeysSize.Builder candidate) {
     largest.add(candidate.build());
     if (largest.size() > limit) {
       largest.remove();
     }
   }
 
-  private static List<KeysSize> sorted(Queue<KeysSize> largest) {
+  private static List<KeysSize> sortLargestFirst(Queue<KeysSize> largest) {
     return largest.stream().sorted(BY_BYTES.reversed()).toList();
   }
 }

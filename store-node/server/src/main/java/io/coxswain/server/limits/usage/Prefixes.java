@@ -26,11 +26,11 @@ public record Prefixes(int depth) {
         slashes += i == 0 ? 0 : 1;
       }
     }
-    return head(key, end);
+    return copyFirstBytes(key, end);
   }
 
   /// Copies the first bytes of a key, so that the rest of a long key is not retained.
-  static ByteString head(ByteString key, int bytesMax) {
+  static ByteString copyFirstBytes(ByteString key, int bytesMax) {
     return ByteString.copyFrom(key.substring(0, Math.min(key.size(), bytesMax)).toByteArray());
   }
 }

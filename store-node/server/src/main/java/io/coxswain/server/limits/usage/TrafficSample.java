@@ -44,14 +44,14 @@ public final class TrafficSample {
       @Nullable ByteString key,
       long requestBytes,
       long responseBytes) {
-    Traffic.Builder row = row(client, method, key);
+    Traffic.Builder row = getOrCreateRow(client, method, key);
     row.setCalls(row.getCalls() + 1)
         .setRequestBytes(row.getRequestBytes() + requestBytes)
         .setAnswerBytes(row.getAnswerBytes() + responseBytes);
   }
 
   public synchronized void recordWatcher(String address, ByteString key, boolean behind) {
-    Traffic.Builder row = row(new Client(address, ""), "Watch", key);
+    Traffic.Builder row = getOrCreateRow(new Client(address, ""), "Watch", key);
     row.setWatchers(row.getWatchers() + 1)
         .setWatchersBehind(row.getWatchersBehind() + (behind ? 1 : 0));
   }
@@ -61,7 +61,7 @@ public final class TrafficSample {
     return rows.values().stream().map(Traffic.Builder::build).toList();
   }
 
-  private Traffic.Builder row(Client client, String method, @Nullable ByteString key) {
+  private Traffic.Builder getOrCreateRow(Client client, String method, @Nullable ByteString key) {
     Row row = new Row(client, method, key == null ? null : prefixes.of(key));
     if (rows.size() >= ROWS_WITH_PREFIX_MAX && !rows.containsKey(row)) {
       row = new Row(client, method, null);
@@ -69,10 +69,10 @@ public final class TrafficSample {
     if (rows.size() >= ROWS_WITH_CLIENT_MAX && !rows.containsKey(row)) {
       row = new Row(null, method, null);
     }
-    return rows.computeIfAbsent(row, TrafficSample::empty);
+    return rows.computeIfAbsent(row, TrafficSample::newRow);
   }
 
-  private static Traffic.Builder empty(Row row) {
+  private static Traffic.Builder newRow(Row row) {
     Traffic.Builder traffic = Traffic.newBuilder().setMethod(row.method());
     if (row.prefix() != null) {
       traffic.setPrefix(row.prefix());

@@ -89,8 +89,8 @@ public final class Launcher {
     List<String> options = new ArrayList<>();
     options.add("@" + home.resolve("conf/java.options"));
     options.add("-Xmx" + mebibytes(plan.heapBytes()));
-    options.add("-XX:NewSize=" + mebibytes(plan.youngBytes() / 4));
-    options.add("-XX:MaxNewSize=" + mebibytes(plan.youngBytes()));
+    options.add("-XX:NewSize=" + mebibytes(plan.youngGenerationBytes() / 4));
+    options.add("-XX:MaxNewSize=" + mebibytes(plan.youngGenerationBytes()));
     options.add("-XX:G1HeapRegionSize=" + mebibytes(MemoryPlan.REGION_BYTES));
     options.add("-XX:MaxDirectMemorySize=" + mebibytes(plan.directBytes()));
     options.add("-Dcoxswain.memory.mib=" + (plan.limitBytes() >> 20));

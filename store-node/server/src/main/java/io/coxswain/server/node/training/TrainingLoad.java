@@ -69,30 +69,30 @@ public final class TrainingLoad {
     watchAll(channels.getLast());
     long failed = 0;
     failed +=
-        new Burst<PutResponse>(16_000, 64, (n, end) -> stubFor(stubs, n).put(put(n), end)).run();
-    failed += new Burst<PutResponse>(300, 1, (n, end) -> stubFor(stubs, n).put(put(n), end)).run();
+        new Burst<PutResponse>(16_000, 64, (n, end) -> stubFor(stubs, n).put(putRequest(n), end)).run();
+    failed += new Burst<PutResponse>(300, 1, (n, end) -> stubFor(stubs, n).put(putRequest(n), end)).run();
     failed +=
-        new Burst<TxnResponse>(10_000, 64, (n, end) -> stubFor(stubs, n).txn(createOrRead(n), end))
+        new Burst<TxnResponse>(10_000, 64, (n, end) -> stubFor(stubs, n).txn(createOrReadTxn(n), end))
             .run();
     failed +=
         new Burst<RangeResponse>(
-                16_000, 64, (n, end) -> stubFor(stubs, n).range(get(n, false), end))
+                16_000, 64, (n, end) -> stubFor(stubs, n).range(getRequest(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(300, 1, (n, end) -> stubFor(stubs, n).range(get(n, false), end))
+        new Burst<RangeResponse>(300, 1, (n, end) -> stubFor(stubs, n).range(getRequest(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(8_000, 64, (n, end) -> stubFor(stubs, n).range(get(n, true), end))
+        new Burst<RangeResponse>(8_000, 64, (n, end) -> stubFor(stubs, n).range(getRequest(n, true), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(2_000, 16, (n, end) -> stubFor(stubs, n).range(list(n), end))
+        new Burst<RangeResponse>(2_000, 16, (n, end) -> stubFor(stubs, n).range(listRequest(n), end))
             .run();
     failed +=
         new Burst<DeleteRangeResponse>(
-                2_000, 64, (n, end) -> stubFor(stubs, n).deleteRange(delete(n), end))
+                2_000, 64, (n, end) -> stubFor(stubs, n).deleteRange(deleteRequest(n), end))
             .run();
     failed +=
-        new Burst<LeaseGrantResponse>(500, 16, (_, end) -> leases.leaseGrant(lease(), end)).run();
+        new Burst<LeaseGrantResponse>(500, 16, (_, end) -> leases.leaseGrant(leaseGrantRequest(), end)).run();
     for (int i = 0; i < SNAPSHOTS; i++) {
       MaintenanceGrpc.newBlockingStub(channels.getFirst())
           .snapshot(SnapshotRequest.getDefaultInstance())
@@ -121,15 +121,15 @@ public final class TrainingLoad {
     return ByteString.copyFromUtf8("/training/objects/%08d".formatted(n * 7919L % KEYS));
   }
 
-  private static PutRequest put(int n) {
+  private static PutRequest putRequest(int n) {
     return PutRequest.newBuilder().setKey(key(n)).setValue(VALUE).build();
   }
 
-  private static RangeRequest get(int n, boolean serializable) {
+  private static RangeRequest getRequest(int n, boolean serializable) {
     return RangeRequest.newBuilder().setKey(key(n)).setSerializable(serializable).build();
   }
 
-  private static RangeRequest list(int n) {
+  private static RangeRequest listRequest(int n) {
     return RangeRequest.newBuilder()
         .setKey(key(n))
         .setRangeEnd(ByteString.copyFrom(new byte[1]))
@@ -137,17 +137,17 @@ public final class TrainingLoad {
         .build();
   }
 
-  private static DeleteRangeRequest delete(int n) {
+  private static DeleteRangeRequest deleteRequest(int n) {
     return DeleteRangeRequest.newBuilder().setKey(key(n)).build();
   }
 
-  private static LeaseGrantRequest lease() {
+  private static LeaseGrantRequest leaseGrantRequest() {
     return LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
   }
 
   /// Creates the key if it is absent and otherwise reads it, as kube-apiserver does. The comparison
   /// always fails for odd `n`.
-  private static TxnRequest createOrRead(int n) {
+  private static TxnRequest createOrReadTxn(int n) {
     return TxnRequest.newBuilder()
         .addCompare(
             Compare.newBuilder()
@@ -155,8 +155,8 @@ public final class TrainingLoad {
                 .setTarget(Compare.CompareTarget.MOD)
                 .setResult(Compare.CompareResult.EQUAL)
                 .setModRevision(n % 2 == 0 ? 0 : Integer.MAX_VALUE))
-        .addSuccess(RequestOp.newBuilder().setRequestPut(put(n)))
-        .addFailure(RequestOp.newBuilder().setRequestRange(get(n, false)))
+        .addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(n)))
+        .addFailure(RequestOp.newBuilder().setRequestRange(getRequest(n, false)))
         .build();
   }
 }

@@ -57,7 +57,7 @@ final class IdleGate {
   IdleGate(Load load, long nowNanos) {
     this.load = load;
     budgetCores = SHARE_OF_LIMIT * load.limitCores();
-    last = sample(nowNanos);
+    last = sampleLoad(nowNanos);
     quietAtNanos = nowNanos;
     idleAtNanos = nowNanos;
     resumeAtNanos = nowNanos;
@@ -68,26 +68,26 @@ final class IdleGate {
   /// Whether the time since the last call was idle enough to start a scratch cluster.
   boolean mayStart(long nowNanos) {
     Sample before = last;
-    return check(nowNanos) == Verdict.RUN && last.idleCoresSince(before) >= IDLE_CORES_TO_START;
+    return currentVerdict(nowNanos) == Verdict.RUN && last.idleCoresSince(before) >= IDLE_CORES_TO_START;
   }
 
   /// Decides whether the warm-up runs, pauses or stops. It is cheap enough to call before every
   /// request.
-  Verdict check(long nowNanos) {
+  Verdict currentVerdict(long nowNanos) {
     if (nowNanos - last.atNanos >= SAMPLE_NANOS) {
-      Sample now = sample(nowNanos);
-      verdict = evaluate(last, now);
+      Sample now = sampleLoad(nowNanos);
+      verdict = evaluateLoad(last, now);
       last = now;
     }
-    return exceedsBudget(nowNanos) && verdict == Verdict.RUN ? Verdict.PAUSE : verdict;
+    return exceedsCpuBudget(nowNanos) && verdict == Verdict.RUN ? Verdict.PAUSE : verdict;
   }
 
-  private Sample sample(long nowNanos) {
+  private Sample sampleLoad(long nowNanos) {
     return new Sample(
-        nowNanos, load.requests(), load.idleNanos(), budgetCores > 0 ? load.throttledPeriods() : 0);
+        nowNanos, load.requestCount(), load.idleNanos(), budgetCores > 0 ? load.throttledPeriods() : 0);
   }
 
-  private Verdict evaluate(Sample before, Sample now) {
+  private Verdict evaluateLoad(Sample before, Sample now) {
     if (now.throttled > before.throttled) {
       resumeAtNanos = now.atNanos + THROTTLED_PAUSE_NANOS;
     }
@@ -108,7 +108,7 @@ final class IdleGate {
 
   /// Whether the process has used more CPU time than the warm-up's share of the CPU limit. Unused
   /// budget does not accumulate, just like the kernel's CPU quota.
-  private boolean exceedsBudget(long nowNanos) {
+  private boolean exceedsCpuBudget(long nowNanos) {
     if (budgetCores == 0) {
       return false;
     }

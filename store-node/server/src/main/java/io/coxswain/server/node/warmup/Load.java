@@ -4,13 +4,13 @@ package io.coxswain.server.node.warmup;
 public interface Load {
   /// The number of client messages that the real member has received, plus the entries it has
   /// applied.
-  long requests();
+  long requestCount();
 
   /// Whether the real member leaves enough heap for a scratch cluster.
   boolean hasSpareHeap();
 
   /// Whether the process may open the threads and files of a scratch cluster.
-  boolean hasSpareHandles();
+  boolean hasSpareThreadsAndFiles();
 
   /// The idle time of the CPUs that this process may use.
   long idleNanos();

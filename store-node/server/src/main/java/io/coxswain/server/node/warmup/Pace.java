@@ -6,7 +6,7 @@ interface Pace {
   /// Blocks while other work has priority.
   ///
   /// @throws Stopped if the scratch cluster must stop
-  void await() throws InterruptedException;
+  void awaitNextStep() throws InterruptedException;
 
   /// Thrown to stop the workload early. It does not indicate a failure.
   final class Stopped extends RuntimeException {}

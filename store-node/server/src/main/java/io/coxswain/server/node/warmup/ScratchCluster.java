@@ -91,7 +91,7 @@ public final class ScratchCluster implements Closeable {
   /// Starts one member at a time, to spread the CPU time. The last one bootstraps as a real member does.
   void start() throws IOException, InterruptedException {
     if (transport.clientTls || transport.peerTls) {
-      tls.issue(host);
+      tls.issueCertificates(host);
     }
     Future<?> first = startMember(0, true);
     awaitReady(startMember(1, true));
@@ -117,8 +117,8 @@ public final class ScratchCluster implements Closeable {
   /// Blocks until [Pace] allows the next step.
   ///
   /// @throws IOException if a member has failed
-  void awaitTurn() throws IOException, InterruptedException {
-    pace.await();
+  void awaitNextStep() throws IOException, InterruptedException {
+    pace.awaitNextStep();
     Throwable failed = failure;
     if (failed != null) {
       throw new IOException("a scratch member failed: " + failed, failed);
@@ -129,7 +129,7 @@ public final class ScratchCluster implements Closeable {
   /// that it can be interrupted: a bootstrap waits for the other members without a time limit.
   private Future<?> startMember(int member, boolean preregistered)
       throws IOException, InterruptedException {
-    awaitTurn();
+    awaitNextStep();
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       try {
         AtomicReference<Future<?>> ready = new AtomicReference<>();
@@ -157,7 +157,7 @@ public final class ScratchCluster implements Closeable {
         ready.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException notYet) {
-        awaitTurn();
+        awaitNextStep();
       } catch (ExecutionException failed) {
         throw new IOException("a scratch member did not start: " + failed.getCause(), failed);
       }

@@ -31,7 +31,7 @@ final class ScratchTls {
   }
 
   /// Generates and writes the CA certificate and the members' certificate and key.
-  void issue(String host) throws IOException {
+  void issueCertificates(String host) throws IOException {
     Instant now = Instant.ofEpochMilli(new SystemClock().wallMillis());
     Instant from = now.minus(VALIDITY);
     Instant until = now.plus(VALIDITY);

@@ -44,7 +44,7 @@ public final class SystemLoad implements Load {
   }
 
   @Override
-  public long requests() {
+  public long requestCount() {
     return requests.getAsLong();
   }
 
@@ -56,8 +56,8 @@ public final class SystemLoad implements Load {
   }
 
   @Override
-  public boolean hasSpareHandles() {
-    return host.get().freeThreads() >= THREADS_NEEDED
+  public boolean hasSpareThreadsAndFiles() {
+    return host.get().remainingThreadQuota() >= THREADS_NEEDED
         && Jvm.freeFileDescriptors() >= DESCRIPTORS_NEEDED;
   }
 
@@ -84,7 +84,7 @@ public final class SystemLoad implements Load {
 
   @Override
   public double limitCores() {
-    return host.get().limitCores();
+    return host.get().cpuLimitCores();
   }
 
   @Override

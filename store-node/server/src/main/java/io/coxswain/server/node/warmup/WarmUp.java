@@ -59,7 +59,7 @@ public final class WarmUp {
     try {
       switch (plan.mode()) {
         case IDLE -> runWhenIdle();
-        case TRAINING -> train();
+        case TRAINING -> runAotTraining();
         case OFF -> {}
       }
     } catch (InterruptedException stopNow) {
@@ -99,7 +99,7 @@ public final class WarmUp {
     if (!load.hasSpareHeap()) {
       return Optional.of("too little heap is free");
     }
-    if (!load.hasSpareHandles()) {
+    if (!load.hasSpareThreadsAndFiles()) {
       return Optional.of("the limit on threads or open files is too low");
     }
     return plan.parent().toFile().canWrite()
@@ -119,7 +119,7 @@ public final class WarmUp {
     }
     try (MutedThreads _ = new MutedThreads()) {
       for (ScratchCluster.Transport transport : plan.transports()) {
-        warmWhenIdle(transport);
+        warmUpTransportWhenIdle(transport);
       }
     } finally {
       if (starts > 0 && !cancelled) {
@@ -129,11 +129,11 @@ public final class WarmUp {
     logFinished();
   }
 
-  private void warmWhenIdle(ScratchCluster.Transport transport)
+  private void warmUpTransportWhenIdle(ScratchCluster.Transport transport)
       throws IOException, InterruptedException {
-    BooleanSupplier unfinished = untilDone();
+    BooleanSupplier unfinished = newContinueCondition();
     IdleGate gate = new IdleGate(load, clock.nanoTime());
-    Pace pace = paceBy(gate::check);
+    Pace pace = createPace(gate::currentVerdict);
     do {
       Thread.sleep(START_CHECK);
       if (!cancelled && gate.mayStart(clock.nanoTime())) {
@@ -142,18 +142,18 @@ public final class WarmUp {
     } while (unfinished.getAsBoolean() && starts < STARTS_MAX);
   }
 
-  private void train() throws IOException, InterruptedException {
+  private void runAotTraining() throws IOException, InterruptedException {
     try (MutedThreads _ = new MutedThreads()) {
       for (ScratchCluster.Transport transport : plan.transports()) {
         int before = requests;
         // The gate is consulted only so that the AOT cache holds its classes.
         IdleGate gate = new IdleGate(load, clock.nanoTime());
         Pace pace =
-            paceBy(now -> {
-              var _ = gate.check(now);
+            createPace(now -> {
+              var _ = gate.currentVerdict(now);
               return IdleGate.Verdict.RUN;
             });
-        runCluster(transport, pace, untilDone());
+        runCluster(transport, pace, newContinueCondition());
         if (requests == before) {
           throw new IOException("the scratch cluster served no request in time");
         }
@@ -170,16 +170,16 @@ public final class WarmUp {
 
   /// Returns a condition that is true until the plan's request count or duration for one transport
   /// is reached, both counted from this call.
-  private BooleanSupplier untilDone() {
+  private BooleanSupplier newContinueCondition() {
     long endNanos = clock.nanoTime() + plan.duration().toNanos();
     int goal = requests + plan.requests();
     return () -> !cancelled && requests < goal && clock.nanoTime() - endNanos < 0;
   }
 
   /// Returns a [Pace] that obeys the gate, and stops at the plan's timeout, counted from this call.
-  private Pace paceBy(LongFunction<IdleGate.Verdict> gate) {
+  private Pace createPace(LongFunction<IdleGate.Verdict> gate) {
     long deadlineNanos = clock.nanoTime() + plan.timeout().toNanos();
-    return () -> await(gate, deadlineNanos);
+    return () -> awaitGate(gate, deadlineNanos);
   }
 
   private void runCluster(ScratchCluster.Transport transport, Pace pace, BooleanSupplier unfinished)
@@ -208,7 +208,7 @@ public final class WarmUp {
     }
   }
 
-  private void await(LongFunction<IdleGate.Verdict> gate, long deadlineNanos)
+  private void awaitGate(LongFunction<IdleGate.Verdict> gate, long deadlineNanos)
       throws InterruptedException {
     while (true) {
       long now = clock.nanoTime();

@@ -97,22 +97,22 @@ final class Workload {
     findLeader();
     long compactable = revision;
     try (Context.CancellableContext streams = Context.current().withCancellation()) {
-      streams.run(this::watch);
-      useLease(streams);
+      streams.run(this::openWatches);
+      exerciseLease(streams);
       for (int i = 0; i < STEPS_PER_ROUND; i++) {
-        step(steps++);
+        runStep(steps++);
       }
       sendBurst();
     }
     if (compactable > 0 && revision > compactable) {
-      call(
+      sendAndAwait(
           leader,
           KVGrpc.getCompactMethod(),
           CompactionRequest.newBuilder().setRevision(compactable).build());
     }
-    call(leader, AdminGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance());
-    call(leader, ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance());
-    call(
+    sendAndAwait(leader, AdminGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance());
+    sendAndAwait(leader, ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance());
+    sendAndAwait(
         leader,
         MaintenanceGrpc.getMoveLeaderMethod(),
         MoveLeaderRequest.newBuilder().setTargetID(ids[(leader + 1) % ids.length]).build());
@@ -123,7 +123,7 @@ final class Workload {
     findLeader();
     cluster.kill(leader);
     for (int i = 0; i < BURST; i++) {
-      call(leader + 1 + i % 2, KVGrpc.getPutMethod(), put(i).build());
+      sendAndAwait(leader + 1 + i % 2, KVGrpc.getPutMethod(), putRequest(i).build());
     }
     cluster.restart(leader);
   }
@@ -131,7 +131,7 @@ final class Workload {
   private void findLeader() throws IOException, InterruptedException {
     for (int member = 0; member < ids.length; member++) {
       Optional<StatusResponse> status =
-          call(member, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+          sendAndAwait(member, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
       if (status.isPresent()) {
         ids[member] = status.get().getHeader().getMemberId();
         leader = status.get().getLeader() == ids[member] ? member : leader;
@@ -139,34 +139,34 @@ final class Workload {
     }
   }
 
-  private void step(int n) throws IOException, InterruptedException {
+  private void runStep(int n) throws IOException, InterruptedException {
     int member = n % 3 == 0 ? leader + 1 : leader;
     if (n % 23 == 0) {
       Thread.sleep(PAUSE);
     }
     switch (n % 20) {
-      case 0, 5, 10 -> update(member, n - 1);
-      case 6 -> call(member, KVGrpc.getRangeMethod(), get(n).setSerializable(true).build());
-      case 11 -> call(member, KVGrpc.getRangeMethod(), get(n).setRangeEnd(END).setLimit(5).build());
+      case 0, 5, 10 -> readAndUpdateKey(member, n - 1);
+      case 6 -> sendAndAwait(member, KVGrpc.getRangeMethod(), getRequest(n).setSerializable(true).build());
+      case 11 -> sendAndAwait(member, KVGrpc.getRangeMethod(), getRequest(n).setRangeEnd(END).setLimit(5).build());
       case 15 ->
-          call(
+          sendAndAwait(
               member,
               KVGrpc.getDeleteRangeMethod(),
               DeleteRangeRequest.newBuilder().setKey(key(n - 6)).build());
       default ->
-          call(member, KVGrpc.getPutMethod(), put(n).build())
+          sendAndAwait(member, KVGrpc.getPutMethod(), putRequest(n).build())
               .ifPresent(response -> revision = response.getHeader().getRevision());
     }
   }
 
   /// Reads a key and writes it if it is unchanged, as kube-apiserver does. Some comparisons fail.
-  private void update(int member, int n) throws IOException, InterruptedException {
+  private void readAndUpdateKey(int member, int n) throws IOException, InterruptedException {
     long modified =
-        call(member, KVGrpc.getRangeMethod(), get(n).build())
+        sendAndAwait(member, KVGrpc.getRangeMethod(), getRequest(n).build())
             .filter(found -> found.getKvsCount() > 0 && n % 7 != 0)
             .map(found -> found.getKvs(0).getModRevision())
             .orElse(0L);
-    call(
+    sendAndAwait(
         member,
         KVGrpc.getTxnMethod(),
         TxnRequest.newBuilder()
@@ -175,17 +175,17 @@ final class Workload {
                     .setKey(key(n))
                     .setTarget(Compare.CompareTarget.MOD)
                     .setModRevision(modified))
-            .addSuccess(RequestOp.newBuilder().setRequestPut(put(n)))
-            .addFailure(RequestOp.newBuilder().setRequestRange(get(n)))
+            .addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(n)))
+            .addFailure(RequestOp.newBuilder().setRequestRange(getRequest(n)))
             .build());
   }
 
   private void sendBurst() throws IOException, InterruptedException {
-    cluster.awaitTurn();
+    cluster.awaitNextStep();
     List<Future<?>> calls = new ArrayList<>();
     for (int i = 0; i < BURST; i++) {
-      calls.add(send(i, KVGrpc.getPutMethod(), put(steps + i).build()));
-      calls.add(send(i, KVGrpc.getRangeMethod(), get(steps + i).build()));
+      calls.add(send(i, KVGrpc.getPutMethod(), putRequest(steps + i).build()));
+      calls.add(send(i, KVGrpc.getRangeMethod(), getRequest(steps + i).build()));
     }
     for (Future<?> call : calls) {
       awaitResponse(call);
@@ -194,7 +194,7 @@ final class Workload {
 
   /// Opens one watch stream with two watchers on a key range, and two on each of several single
   /// keys.
-  private void watch() {
+  private void openWatches() {
     StreamObserver<WatchRequest> stream =
         WatchGrpc.newStub(channel(leader + steps / STEPS_PER_ROUND % 2)).watch(new Discard<>());
     for (int i = 0; i < WATCHERS; i++) {
@@ -207,9 +207,9 @@ final class Workload {
     }
   }
 
-  private void useLease(Context streams) throws IOException, InterruptedException {
+  private void exerciseLease(Context streams) throws IOException, InterruptedException {
     Optional<LeaseGrantResponse> lease =
-        call(
+        sendAndAwait(
             leader,
             LeaseGrpc.getLeaseGrantMethod(),
             LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build());
@@ -222,17 +222,17 @@ final class Workload {
       streams.run(() ->
           stub.leaseKeepAlive(new Discard<>())
               .onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
-      call(member, KVGrpc.getPutMethod(), put(steps + member).setLease(id).build());
+      sendAndAwait(member, KVGrpc.getPutMethod(), putRequest(steps + member).setLease(id).build());
     }
-    call(
+    sendAndAwait(
         leader,
         LeaseGrpc.getLeaseRevokeMethod(),
         LeaseRevokeRequest.newBuilder().setID(id).build());
   }
 
-  private <Q, R> Optional<R> call(int member, MethodDescriptor<Q, R> method, Q request)
+  private <Q, R> Optional<R> sendAndAwait(int member, MethodDescriptor<Q, R> method, Q request)
       throws IOException, InterruptedException {
-    cluster.awaitTurn();
+    cluster.awaitNextStep();
     return awaitResponse(send(member, method, request));
   }
 
@@ -259,7 +259,7 @@ final class Workload {
       return Optional.of(response);
     } catch (TimeoutException slow) {
       call.cancel(true);
-      cluster.awaitTurn();
+      cluster.awaitNextStep();
     } catch (ExecutionException failed) {
       if (!TRANSIENT.contains(Status.fromThrowable(failed).getCode())) {
         throw new IOException("a scratch member rejected a request: " + failed.getCause(), failed);
@@ -273,13 +273,13 @@ final class Workload {
   }
 
   /// Builds a put. Most values are short, because the scratch WAL is on a file system in memory.
-  private static PutRequest.Builder put(int n) {
+  private static PutRequest.Builder putRequest(int n) {
     return PutRequest.newBuilder()
         .setKey(key(n))
         .setValue(n % 7 == 0 ? VALUE : VALUE.substring(0, 16));
   }
 
-  private static RangeRequest.Builder get(int n) {
+  private static RangeRequest.Builder getRequest(int n) {
     return RangeRequest.newBuilder().setKey(key(n));
   }
 }

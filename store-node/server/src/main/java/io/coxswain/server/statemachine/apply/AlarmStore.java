@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// The active alarms, stored in the `ALARM` family and keyed by member ID (8 bytes) and alarm type
-/// (4 bytes). Only the applier changes them; any thread may call [#raised()].
+/// (4 bytes). Only the applier changes them; any thread may call [#activeAlarms()].
 public final class AlarmStore {
   private static final Comparator<AlarmMember> ORDER =
       Comparator.comparingInt(AlarmMember::getAlarmValue)
@@ -24,27 +24,27 @@ public final class AlarmStore {
   private static final byte[] EMPTY = new byte[0];
 
   private final TreeSet<AlarmMember> alarms = new TreeSet<>(ORDER);
-  private volatile List<AlarmMember> raised = List.of();
+  private volatile List<AlarmMember> activeAlarms = List.of();
 
   static AlarmStore load(StateStore.View view) throws IOException {
     AlarmStore store = new AlarmStore();
     try (StateStore.Cursor cursor = view.scan(Family.ALARM, EMPTY, Optional.empty())) {
       while (cursor.next()) {
         ByteBuffer key = ByteBuffer.wrap(cursor.key());
-        store.alarms.add(alarm(key.getLong(), AlarmType.forNumber(key.getInt())));
+        store.alarms.add(newAlarm(key.getLong(), AlarmType.forNumber(key.getInt())));
       }
     }
-    store.raised = List.copyOf(store.alarms);
+    store.activeAlarms = List.copyOf(store.alarms);
     return store;
   }
 
   /// Returns all active alarms, sorted by type and member ID.
-  List<AlarmMember> raised() {
-    return raised;
+  List<AlarmMember> activeAlarms() {
+    return activeAlarms;
   }
 
   boolean isRaised(AlarmType type) {
-    for (AlarmMember alarm : raised) {
+    for (AlarmMember alarm : activeAlarms) {
       if (alarm.getAlarm() == type) {
         return true;
       }
@@ -60,10 +60,10 @@ public final class AlarmStore {
           .getDefaultInstance(); // An unknown type is never active. etcd crashes on activating one.
     }
     List<AlarmMember> result = new ArrayList<>();
-    AlarmMember requested = alarm(request.getMemberID(), request.getAlarm());
+    AlarmMember requested = newAlarm(request.getMemberID(), request.getAlarm());
     switch (request.getAction()) {
       case GET ->
-          raised.stream()
+          activeAlarms.stream()
               .filter(alarm ->
                   request.getAlarm() == AlarmType.NONE || alarm.getAlarm() == request.getAlarm())
               .forEach(result::add);
@@ -82,7 +82,7 @@ public final class AlarmStore {
       }
       case UNRECOGNIZED -> {}
     }
-    raised = List.copyOf(alarms);
+    activeAlarms = List.copyOf(alarms);
     return AlarmResponse.newBuilder().addAllAlarms(result).build();
   }
 
@@ -91,7 +91,7 @@ public final class AlarmStore {
     batch.put(Family.ALARM, keyOf(alarm), EMPTY);
   }
 
-  private static AlarmMember alarm(long memberId, AlarmType type) {
+  private static AlarmMember newAlarm(long memberId, AlarmType type) {
     return AlarmMember.newBuilder().setMemberID(memberId).setAlarm(type).build();
   }
 

@@ -23,7 +23,7 @@ public final class ApplyFailure {
     // left out, because it may contain a key.
     return new StoreFault(
         FaultCode.APPLY_FAILED,
-        cannotBeApplied(entry),
+        failureSummary(entry),
         "applying it raised " + failure.getClass().getSimpleName(),
         "Keep the data directory, and follow docs/runbooks/apply-failed.md.",
         failure);
@@ -34,19 +34,19 @@ public final class ApplyFailure {
   public static StoreFault outOfMemory(Entry entry) {
     return new StoreFault(
         FaultCode.APPLY_FAILED,
-        cannotBeApplied(entry),
+        failureSummary(entry),
         "the member stopped twice while applying it, the second time with no other work, most"
             + " likely for lack of memory",
         "Raise the memory limit first: every start tries the entry again. Keep the data"
             + " directory, and follow docs/runbooks/apply-failed.md.");
   }
 
-  private static String cannotBeApplied(Entry entry) {
+  private static String failureSummary(Entry entry) {
     return "Raft log entry %d of term %d (%s) cannot be applied"
-        .formatted(entry.index(), entry.term(), kind(entry));
+        .formatted(entry.index(), entry.term(), entryKindName(entry));
   }
 
-  private static String kind(Entry entry) {
+  private static String entryKindName(Entry entry) {
     return switch (entry.payload()) {
       case Payload.Empty _ -> "empty";
       case Payload.Command(Bytes bytes) ->

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A state machine command, decoded from a Raft log entry. A new kind of command must be handled in
-/// every switch over this type, and needs a feature level ([RequestKind#level()]).
+/// every switch over this type, and needs a feature level ([RequestKind#requiredLevel()]).
 sealed interface Command {
 
   /// Returns the field of `InternalRaftRequest` that carries this command.

@@ -121,7 +121,7 @@ public final class EtcdLogTranslator {
               translateRequest(bytes, index)
                   .map(EtcdLogTranslator::encode)
                   .orElseGet(Payload.Empty::new);
-          case Payload.Retiming _ -> throw unsupported(index);
+          case Payload.Retiming _ -> throw unsupportedEntryError(index);
         };
     return new Entry(entry.term(), index, payload);
   }
@@ -132,7 +132,7 @@ public final class EtcdLogTranslator {
     }
     InternalRaftRequest request = Request.parse(bytes, index);
     if (!request.getUnknownFields().asMap().isEmpty()) {
-      throw unsupported(index);
+      throw unsupportedEntryError(index);
     }
     if (request.getAllFields().keySet().stream()
         .allMatch(field -> WITHOUT_EFFECT.contains(field.getName()))) {
@@ -167,7 +167,7 @@ public final class EtcdLogTranslator {
           Command.ChangeTenants _,
           Command.Import _,
           Command.Standby _ ->
-          throw unsupported(index);
+          throw unsupportedEntryError(index);
     }
     return Optional.of(known);
   }
@@ -199,16 +199,16 @@ public final class EtcdLogTranslator {
     try {
       fields = UnknownFieldSet.parseFrom(bytes.unwrap());
     } catch (InvalidProtocolBufferException _) {
-      throw unsupported(index);
+      throw unsupportedEntryError(index);
     }
-    Matcher path = V2_ATTRIBUTES.matcher(field(fields, V2_PATH).toStringUtf8());
-    if (!path.matches() || !field(fields, V2_METHOD).toStringUtf8().equals("PUT")) {
+    Matcher path = V2_ATTRIBUTES.matcher(bytesField(fields, V2_PATH).toStringUtf8());
+    if (!path.matches() || !bytesField(fields, V2_METHOD).toStringUtf8().equals("PUT")) {
       return Optional.empty();
     }
     Member member =
         EtcdMembership.decode(
             Long.parseUnsignedLong(path.group(1), 16),
-            Bytes.wrap(field(fields, V2_VALUE).toByteArray()));
+            Bytes.wrap(bytesField(fields, V2_VALUE).toByteArray()));
     return Optional.of(
         InternalRaftRequest.newBuilder()
             .setHeader(UNCHECKED)
@@ -221,7 +221,7 @@ public final class EtcdLogTranslator {
                             .addAllClientUrls(member.clientUrls()))));
   }
 
-  private static ByteString field(UnknownFieldSet fields, int number) {
+  private static ByteString bytesField(UnknownFieldSet fields, int number) {
     return Iterables.getLast(fields.getField(number).getLengthDelimitedList(), ByteString.EMPTY);
   }
 
@@ -229,7 +229,7 @@ public final class EtcdLogTranslator {
     return new Payload.Command(Bytes.wrap(request.build().toByteArray()));
   }
 
-  private static IllegalArgumentException unsupported(long index) {
+  private static IllegalArgumentException unsupportedEntryError(long index) {
     return new IllegalArgumentException(
         "entry %d of its Raft log is not a request of etcd 3.5 to 3.7".formatted(index));
   }

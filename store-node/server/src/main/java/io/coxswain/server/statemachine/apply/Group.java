@@ -162,7 +162,7 @@ final class Group implements AutoCloseable {
   PieceWriter chunkWriter(Consumer<List<Change>> beforeChunk) {
     return new PieceWriter() {
       @Override
-      public void count(Change change) {
+      public void accountFor(Change change) {
         firstRevision = Math.min(firstRevision, change.keyValue().getModRevision());
         bytes += change.unwrittenBytes();
         chunkBytes += change.unwrittenBytes();

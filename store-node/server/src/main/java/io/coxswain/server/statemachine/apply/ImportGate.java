@@ -62,7 +62,7 @@ public final class ImportGate implements Executor {
   /// [ForeignRequests#mayDeleteMany].
   ///
   /// @throws IllegalArgumentException if the request contains a change that cannot be applied
-  public static ImportRequest admit(ImportRequest request) {
+  public static ImportRequest validateAndTruncate(ImportRequest request) {
     ImportRequest.Builder admitted =
         request.toBuilder().clearChanges().setUnknownFields(UnknownFieldSet.getDefaultInstance());
     if (request.getChangesCount() > 0 && (request.getOpen() || request.getEndedLeasesCount() > 0)) {

@@ -35,9 +35,9 @@ final class KeyCommands {
   }
 
   Result put(PutRequest request, Group group) {
-    WriteTxn txn = begin(group);
+    WriteTxn txn = beginTxn(group);
     Optional<WireError> refusal = operations.validate(txn, request);
-    if (refusal.isEmpty() && tenants.rejects(request, group)) {
+    if (refusal.isEmpty() && tenants.exceedsEnforcedLimit(request, group)) {
       return reject(txn, group, WireError.NO_SPACE);
     }
     return refusal.isPresent()
@@ -46,15 +46,15 @@ final class KeyCommands {
   }
 
   Result deleteRange(DeleteRangeRequest request, Group group) {
-    WriteTxn txn = begin(group);
+    WriteTxn txn = beginTxn(group);
     return complete(txn, group, operations.deleteRange(txn, request, group.responseSpace()));
   }
 
   Result txn(TxnRequest request, Group group) {
-    WriteTxn txn = begin(group);
+    WriteTxn txn = beginTxn(group);
     TxnPlan plan = TxnPlan.chooseBranches(txn, request);
     Optional<WireError> refusal = plan.validate(txn, operations);
-    if (refusal.isEmpty() && tenants.rejects(plan, group)) {
+    if (refusal.isEmpty() && tenants.exceedsEnforcedLimit(plan, group)) {
       return reject(txn, group, WireError.NO_SPACE);
     }
     return refusal.isPresent()
@@ -83,7 +83,7 @@ final class KeyCommands {
   ///
   /// @param keys the keys, in the same order on every member
   /// @return the revision after the deletion
-  long delete(List<ByteString> keys, Group group) {
+  long deleteLeaseKeys(List<ByteString> keys, Group group) {
     WriteTxn txn = kv.beginChunked(group.undoableBatch(), group.chunkWriter(_ -> {}));
     keys.forEach(key -> txn.deleteRange(key, ByteString.EMPTY, false));
     long revision = txn.revision();
@@ -93,26 +93,26 @@ final class KeyCommands {
 
   /// Returns the current revision, including the group's unpublished changes.
   long revision(Group group) {
-    return end(kv.begin(group.undoableBatch()), group);
+    return endTxn(kv.begin(group.undoableBatch()), group);
   }
 
-  private WriteTxn begin(Group group) {
+  private WriteTxn beginTxn(Group group) {
     return kv.beginChunked(
         group.undoableBatch(),
         group.chunkWriter(changes -> updateLeaseAttachments(changes, group)));
   }
 
   private Result complete(WriteTxn txn, Group group, MessageLite.Builder response) {
-    long revision = end(txn, group);
+    long revision = endTxn(txn, group);
     return new Result.Done(response.build(), revision);
   }
 
   private Result reject(WriteTxn txn, Group group, WireError error) {
-    end(txn, group);
+    endTxn(txn, group);
     return new Result.Refused(error);
   }
 
-  private long end(WriteTxn txn, Group group) {
+  private long endTxn(WriteTxn txn, Group group) {
     long revision = txn.revision();
     List<Change> changes = txn.end();
     updateLeaseAttachments(changes, group);
@@ -126,9 +126,9 @@ final class KeyCommands {
       // A deletion can detach any number of keys, so it uses the batch that is written in chunks.
       // Crash recovery can undo the detachment only if the attachment was stored before this group.
       // The other lease changes are bounded: the requests name their keys.
-      boolean undoable = change.isDelete() && group.startsAfter(change.revisionBefore());
+      boolean undoable = change.isDelete() && group.startsAfter(change.previousModRevision());
       StateStore.Batch batch = undoable ? group.undoableBatch() : group.batch();
-      leases.moveKey(batch, change.keyValue().getKey(), change.leaseBefore(), lease);
+      leases.moveKey(batch, change.keyValue().getKey(), change.previousLease(), lease);
     }
   }
 }

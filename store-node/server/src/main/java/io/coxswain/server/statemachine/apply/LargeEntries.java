@@ -9,15 +9,15 @@ public interface LargeEntries {
   LargeEntries NONE =
       new LargeEntries() {
         @Override
-        public void started(Entry entry) {}
+        public void onEntryStarted(Entry entry) {}
 
         @Override
-        public void finished() {}
+        public void onGroupFinished() {}
       };
 
   /// Reports that a large entry is being applied. The same entry may be reported more than once.
-  void started(Entry entry);
+  void onEntryStarted(Entry entry);
 
   /// Called after every group, whether or not it had a large entry.
-  void finished();
+  void onGroupFinished();
 }

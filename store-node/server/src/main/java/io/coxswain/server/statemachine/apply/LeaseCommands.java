@@ -42,7 +42,7 @@ final class LeaseCommands {
     if (leases.exists(id)) {
       return new Result.Refused(WireError.LEASE_EXIST);
     }
-    if (tenants.rejectsLease(group)) {
+    if (tenants.exceedsEnforcedLeaseLimit(group)) {
       return new Result.Refused(WireError.NO_SPACE);
     }
     long ttlSeconds = Math.max(request.getTTL(), ttlSecondsMin);
@@ -56,7 +56,7 @@ final class LeaseCommands {
     if (!leases.exists(id)) {
       return new Result.Refused(WireError.LEASE_NOT_FOUND);
     }
-    long revision = keys.delete(leases.keysOf(id), group);
+    long revision = keys.deleteLeaseKeys(leases.keysOf(id), group);
     leases.revoke(group.batch(), id);
     return new Result.Done(LeaseRevokeResponse.getDefaultInstance(), revision);
   }

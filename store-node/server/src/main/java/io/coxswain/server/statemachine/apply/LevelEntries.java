@@ -31,7 +31,7 @@ public final class LevelEntries {
   }
 
   /// Whether applying an entry raises a cluster to this level or a higher one.
-  public static boolean raisesTo(FeatureLevel level, Entry entry) {
+  public static boolean raisesLevelTo(FeatureLevel level, Entry entry) {
     return entry.payload() instanceof Payload.Command(var bytes)
         && Request.parse(bytes, entry.index()).getCoxswainFeatureLevel().getLevel()
             >= level.number();

@@ -54,7 +54,7 @@ public final class MetadataRecords {
         applied == null ? 0 : ByteBuffer.wrap(applied).getLong(),
         applied == null ? 0 : ByteBuffer.wrap(applied).getLong(Long.BYTES),
         conf == null ? new ConfState(0, List.of(), List.of()) : decodeConf(conf),
-        timing == null ? TimingHistory.of(configured) : decodeTiming(timing),
+        timing == null ? TimingHistory.of(configured) : decodeTimingHistory(timing),
         members == null ? MemberList.EMPTY : MemberList.decode(members),
         features);
   }
@@ -66,7 +66,7 @@ public final class MetadataRecords {
 
   /// Writes the applied index, and each record that differs from `before`.
   public static void put(StateStore.Batch batch, AppliedMetadata before, AppliedMetadata now) {
-    batch.put(Family.META, APPLIED, longs(now.index(), now.term()));
+    batch.put(Family.META, APPLIED, encodeLongs(now.index(), now.term()));
     if (!now.conf().equals(before.conf())) {
       batch.put(Family.META, CONF, encode(now.conf()));
     }
@@ -137,17 +137,17 @@ public final class MetadataRecords {
     return fields.array();
   }
 
-  private static TimingHistory decodeTiming(byte[] bytes) {
+  private static TimingHistory decodeTimingHistory(byte[] bytes) {
     ByteBuffer fields = ByteBuffer.wrap(bytes);
-    Timing current = decodeOne(fields);
-    return new TimingHistory(current, decodeOne(fields));
+    Timing current = readTiming(fields);
+    return new TimingHistory(current, readTiming(fields));
   }
 
-  private static Timing decodeOne(ByteBuffer fields) {
+  private static Timing readTiming(ByteBuffer fields) {
     return new Timing(fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
   }
 
-  private static byte[] longs(long first, long second) {
+  private static byte[] encodeLongs(long first, long second) {
     return ByteBuffer.allocate(2 * Long.BYTES).putLong(first).putLong(second).array();
   }
 

@@ -23,7 +23,7 @@ public final class ReplayStarts {
     ReplayStart.Builder start =
         ReplayStart.newBuilder()
             .setIndex(applied.index())
-            .addAllAlarms(AlarmStore.load(view).raised())
+            .addAllAlarms(AlarmStore.load(view).activeAlarms())
             .setTiming(toWire(applied.timing().current()))
             .setFeatureLevel(applied.features().level().number())
             .setIncarnation(applied.features().incarnation())

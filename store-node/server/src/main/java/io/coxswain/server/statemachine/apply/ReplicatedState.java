@@ -113,7 +113,7 @@ public final class ReplicatedState implements StateMachine {
     this.appliedMetadata = loaded.appliedMetadata();
     this.working = loaded.appliedMetadata();
     this.clusterVersion = loaded.clusterVersion();
-    this.role = workingRole();
+    this.role = unpublishedRole();
   }
 
   /// The collaborators of the state machine.
@@ -174,7 +174,7 @@ public final class ReplicatedState implements StateMachine {
 
   /// The alarms that are raised. Thread-safe.
   public List<AlarmMember> alarms() {
-    return alarms.raised();
+    return alarms.activeAlarms();
   }
 
   /// Returns the cluster's role as of the last published group. Thread-safe.
@@ -182,7 +182,7 @@ public final class ReplicatedState implements StateMachine {
     return role;
   }
 
-  private ClusterRole workingRole() {
+  private ClusterRole unpublishedRole() {
     return switch (standby.role()) {
       case PRIMARY -> imports.isFollowing() ? ClusterRole.IMPORTING : ClusterRole.PRIMARY;
       case STANDBY -> ClusterRole.STANDBY;
@@ -217,7 +217,7 @@ public final class ReplicatedState implements StateMachine {
       }
       publish(group);
     }
-    largeEntries.finished();
+    largeEntries.onGroupFinished();
     return outcomes;
   }
 
@@ -226,7 +226,7 @@ public final class ReplicatedState implements StateMachine {
   /// own changes.
   ///
   /// @param observer must not throw
-  public void applyObserved(List<Entry> entries, Consumer<KeyChange> observer) {
+  public void applyWithObserver(List<Entry> entries, Consumer<KeyChange> observer) {
     changeObserver = observer;
     var _ = applyAll(entries);
     changeObserver = null;
@@ -237,7 +237,7 @@ public final class ReplicatedState implements StateMachine {
     if (working.index() == appliedMetadata.index()) {
       return;
     }
-    if (kv.compactionPending()) {
+    if (kv.isCompactionPending()) {
       kv.compactStep(group.undoableBatch(), COMPACTION_RECORDS_MIN + 2 * group.changeCount());
     }
     write(group);
@@ -247,7 +247,7 @@ public final class ReplicatedState implements StateMachine {
 
   @Override
   public boolean runCompactionStep() {
-    if (!kv.compactionPending()) {
+    if (!kv.isCompactionPending()) {
       return false;
     }
     try (Group idle = new Group(store, appliedMetadata.index())) {
@@ -256,7 +256,7 @@ public final class ReplicatedState implements StateMachine {
       write(idle);
       timer.stop(true);
     }
-    return kv.compactionPending();
+    return kv.isCompactionPending();
   }
 
   private void write(Group group) {
@@ -264,9 +264,9 @@ public final class ReplicatedState implements StateMachine {
     MetadataRecords.put(group.batch(), appliedMetadata, working);
     group.write();
     kv.publish();
-    role = workingRole();
+    role = unpublishedRole();
     appliedMetadata = working;
-    work.setCompactionPending(kv.compactionPending());
+    work.setCompactionPending(kv.isCompactionPending());
   }
 
   private Outcome apply(Entry entry, Group group) {
@@ -276,7 +276,7 @@ public final class ReplicatedState implements StateMachine {
               .formatted(entry.index(), working.index()));
     }
     if (entry.sizeBytes() > Group.BYTES_MAX) {
-      largeEntries.started(entry);
+      largeEntries.onEntryStarted(entry);
     }
     group.begin(entry);
     Outcome outcome = execute(entry, group);
@@ -302,7 +302,7 @@ public final class ReplicatedState implements StateMachine {
   private Outcome applyCommand(Bytes bytes, Entry entry, Group group) {
     Request request = Request.decode(bytes, entry.index());
     group.onFirstChunk(() -> {
-      largeEntries.started(entry);
+      largeEntries.onEntryStarted(entry);
       callers.waiting().markLongRunning(request.proposer(), request.requestId());
     });
     tenants.countWrite(request.caller().user());
@@ -382,7 +382,7 @@ public final class ReplicatedState implements StateMachine {
     return LogPosition.newBuilder()
         .setIncarnation(working.features().incarnation())
         .setIndex(group.index())
-        .addAllAlarms(alarms.raised())
+        .addAllAlarms(alarms.activeAlarms())
         .setTimingEpoch(timing.epoch())
         .setElectionNanos(timing.epoch() == 0 ? 0 : timing.electionNanos())
         .build();
@@ -424,8 +424,8 @@ public final class ReplicatedState implements StateMachine {
   /// Records a membership change in the state. Raft switched to the new membership when the entry
   /// was committed, and both derive it by the same rule.
   private Outcome applyConfChange(ConfChange change, Entry entry) {
-    MemberList members = working.members().after(working.conf(), change, entry.index());
-    working = working.with(working.conf().after(change, entry.index()), members);
+    MemberList members = working.members().withChange(working.conf(), change, entry.index());
+    working = working.with(working.conf().withChange(change, entry.index()), members);
     ConfigChangeContext context = ConfigChangeContext.decode(change.memberId(), change.context());
     return new Outcome.MembersChanged(context.proposer(), context.requestId(), members);
   }

@@ -49,7 +49,7 @@ public final class RequestEncoder {
       Caller caller,
       RequestKind kind,
       MessageLite received) {
-    if (level.isBelow(kind.level())) {
+    if (level.isBelow(kind.requiredLevel())) {
       throw new RequestFailed(WireError.NOT_CAPABLE);
     }
     Message request = UnknownFields.drop((Message) received);

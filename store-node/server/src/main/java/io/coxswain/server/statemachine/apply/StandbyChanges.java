@@ -16,7 +16,7 @@ public final class StandbyChanges {
   private StandbyChanges() {}
 
   /// Removes the parts of a change that need a higher feature level. Returns empty if none is left.
-  public static Optional<StandbyChange> restrictTo(FeatureLevel level, StandbyChange change) {
+  public static Optional<StandbyChange> restrictToLevel(FeatureLevel level, StandbyChange change) {
     if (!level.isBelow(FeatureLevel.THREE)) {
       return Optional.of(change);
     }
@@ -33,10 +33,10 @@ public final class StandbyChanges {
   /// entries.
   ///
   /// @throws IllegalArgumentException with a message for the caller
-  public static StandbyChange admit(StandbyChange change) {
+  public static StandbyChange prepareForProposal(StandbyChange change) {
     switch (change.getChangeCase()) {
       case REPLAY -> {
-        return StandbyChange.newBuilder().setReplay(admit(change.getReplay())).build();
+        return StandbyChange.newBuilder().setReplay(prepareForProposal(change.getReplay())).build();
       }
       case DEMOTE ->
           require(change.getDemote().getSuccessor() != 0, "a demotion needs a successor");
@@ -51,10 +51,10 @@ public final class StandbyChanges {
     return change;
   }
 
-  private static StandbyChange.Replay admit(StandbyChange.Replay replay) {
+  private static StandbyChange.Replay prepareForProposal(StandbyChange.Replay replay) {
     StandbyChange.Replay.Builder admitted = replay.toBuilder().clearEntries();
     for (ByteString bytes : replay.getEntriesList()) {
-      PrimaryEntry entry = check(bytes, replay.getFirstIndex() + admitted.getEntriesCount());
+      PrimaryEntry entry = decodeAndValidate(bytes, replay.getFirstIndex() + admitted.getEntriesCount());
       boolean alone = needsOwnEntry(entry);
       if (!alone || admitted.getEntriesCount() == 0) {
         admitted.addEntries(entry instanceof PrimaryEntry.Empty ? ByteString.EMPTY : bytes);
@@ -67,7 +67,7 @@ public final class StandbyChanges {
   }
 
   /// Decodes and validates an entry. Returns an empty entry if it affects only the primary.
-  private static PrimaryEntry check(ByteString bytes, long index) {
+  private static PrimaryEntry decodeAndValidate(ByteString bytes, long index) {
     if (bytes.isEmpty()) {
       return new PrimaryEntry.Empty();
     }

@@ -58,7 +58,7 @@ public final class StandbyGate implements Executor {
   public static void markStandby(StateStore.Batch batch, ReplayStart start) {
     put(
         batch,
-        standbyAt(
+        standbyStateAt(
                 LogPosition.newBuilder()
                     .setIncarnation(start.getIncarnation())
                     .setIndex(start.getIndex())
@@ -68,7 +68,7 @@ public final class StandbyGate implements Executor {
             .build());
   }
 
-  private static StandbyState.Builder standbyAt(LogPosition.Builder primary) {
+  private static StandbyState.Builder standbyStateAt(LogPosition.Builder primary) {
     return StandbyState.newBuilder().setRole(Role.STANDBY).setPrimary(primary);
   }
 
@@ -104,7 +104,7 @@ public final class StandbyGate implements Executor {
       case ATTACH -> attach(change.getAttach());
       case FENCE -> fence(change.getFence(), localPosition);
       case FENCED -> acknowledgeFence(change.getFenced());
-      case DIVERGE -> diverge(change.getDiverge());
+      case DIVERGE -> markDiverged(change.getDiverge());
       case CHANGE_NOT_SET -> {}
     }
     put(group.batch(), state);
@@ -125,7 +125,7 @@ public final class StandbyGate implements Executor {
     if (role() == Role.PRIMARY && demote.getSuccessor() != localPosition.getIncarnation()) {
       // The successor may still need the last promotion to attach itself.
       state =
-          standbyAt(LogPosition.newBuilder().setIncarnation(demote.getSuccessor()))
+          standbyStateAt(LogPosition.newBuilder().setIncarnation(demote.getSuccessor()))
               .setDemotedIndex(localPosition.getIndex())
               .setPromotion(state.getPromotion().toBuilder().setMustFence(false))
               .build();
@@ -182,7 +182,7 @@ public final class StandbyGate implements Executor {
     }
   }
 
-  private void diverge(StandbyChange.Diverge diverge) {
+  private void markDiverged(StandbyChange.Diverge diverge) {
     if (role() == Role.STANDBY && diverge.getPrimary() == state.getPrimary().getIncarnation()) {
       state = state.toBuilder().setDiverged(true).build();
     }

@@ -25,7 +25,7 @@ final class TenantCommands {
     this.accounts = accounts;
     this.leases = leases;
     this.meters = meters;
-    meters.retain(accounts.tenants());
+    meters.removeDeletedTenants(accounts.tenants());
   }
 
   /// @param batch must not contain key changes
@@ -33,11 +33,11 @@ final class TenantCommands {
     TenantChangeResult.Builder result = TenantChangeResult.newBuilder();
     switch (change.getChangeCase()) {
       case PUT ->
-          TenantRules.conflict(accounts.tenants().all(), change.getPut())
+          TenantRules.findConflict(accounts.tenants().all(), change.getPut())
               .ifPresentOrElse(result::setConflict, () -> accounts.put(batch, change.getPut()));
       case DELETE -> {
         result.setDeleted(accounts.delete(batch, change.getDelete()));
-        meters.retain(accounts.tenants());
+        meters.removeDeletedTenants(accounts.tenants());
       }
       case COUNT_HISTORY -> accounts.countHistory(batch);
       case CHANGE_NOT_SET -> {}
@@ -49,28 +49,28 @@ final class TenantCommands {
     meters.countWrite(accounts.tenants(), user);
   }
 
-  boolean rejects(PutRequest put, Group group) {
-    return hasTenants() && rejects(new TenantDemand(accounts.space(), put).exceededLimits(), group);
+  boolean exceedsEnforcedLimit(PutRequest put, Group group) {
+    return hasTenants() && exceedsEnforcedLimit(new TenantDemand(accounts.space(), put).exceededLimits(), group);
   }
 
-  boolean rejects(TxnPlan plan, Group group) {
+  boolean exceedsEnforcedLimit(TxnPlan plan, Group group) {
     return hasTenants()
-        && rejects(
+        && exceedsEnforcedLimit(
             new TenantDemand(accounts.space(), plan.operations().toList()).exceededLimits(), group);
   }
 
   /// Returns whether any of the exceeded limits is enforced, and counts them in the metrics. Only
   /// the member whose client waits counts them, so a request is counted once per cluster and not
   /// again after a restart.
-  private boolean rejects(List<TenantExcess> excesses, Group group) {
+  private boolean exceedsEnforcedLimit(List<TenantExcess> excesses, Group group) {
     if (group.isAwaited()) {
       excesses.forEach(meters::countExceeded);
     }
     return TenantExcess.anyEnforced(excesses);
   }
 
-  boolean rejectsLease(Group group) {
-    return rejects(
+  boolean exceedsEnforcedLeaseLimit(Group group) {
+    return exceedsEnforcedLimit(
         TenantExcess.ofLease(accounts.tenants(), group.caller().user(), leases::countOf), group);
   }
 
@@ -80,7 +80,7 @@ final class TenantCommands {
   String ownerOfLease(FeatureLevel level, Group group) {
     String user = group.caller().user();
     boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();
-    return storesOwners && TenantRules.isUserName(user) ? user : "";
+    return storesOwners && TenantRules.isValidUserName(user) ? user : "";
   }
 
   private boolean hasTenants() {

@@ -38,13 +38,13 @@ public final class WorkMetrics implements WorkObserver {
 
   @Override
   public Timer timeRequest(RequestKind kind) {
-    Outcomes outcomes = requests.computeIfAbsent(kind, this::outcomes);
+    Outcomes outcomes = requests.computeIfAbsent(kind, this::createApplyHistograms);
     long start = clock.nanoTime();
     return success ->
         (success ? outcomes.success : outcomes.failure).accept(nanosSince(start) / 1e9);
   }
 
-  private Outcomes outcomes(RequestKind kind) {
+  private Outcomes createApplyHistograms(RequestKind kind) {
     return new Outcomes(
         metrics.histogram(ServerMetric.APPLY_TIME, VERSION, kind.etcdName(), "true"),
         metrics.histogram(ServerMetric.APPLY_TIME, VERSION, kind.etcdName(), "false"));

@@ -114,7 +114,7 @@ public final class AuthStore implements AuthReads {
   }
 
   private Optional<Permissions> computePermissions(String name) {
-    return find(name)
+    return findUser(name)
         .map(user ->
             Permissions.of(
                 user.getRolesList().contains(ROOT),
@@ -127,12 +127,12 @@ public final class AuthStore implements AuthReads {
 
   @Override
   public List<ByteString> rolesOf(String user) {
-    return find(user).map(found -> found.getRolesList().asByteStringList()).orElse(List.of());
+    return findUser(user).map(found -> found.getRolesList().asByteStringList()).orElse(List.of());
   }
 
   @Override
   public Optional<Password> password(String user) {
-    return find(user)
+    return findUser(user)
         .map(found ->
             new Password(found.getPassword().toStringUtf8(), found.getOptions().getNoPassword()));
   }
@@ -266,9 +266,9 @@ public final class AuthStore implements AuthReads {
   }
 
   private void revoke(User user, String role, StateStore.Batch batch) {
-    List<String> rest = new ArrayList<>(user.getRolesList());
-    rest.remove(role);
-    users.put(batch, user.getName(), withRoles(user, rest));
+    List<String> remaining = new ArrayList<>(user.getRolesList());
+    remaining.remove(role);
+    users.put(batch, user.getName(), withRoles(user, remaining));
   }
 
   private static User withRoles(User user, List<String> roles) {
@@ -316,18 +316,18 @@ public final class AuthStore implements AuthReads {
   private AuthRoleRevokePermissionResponse revoke(
       AuthRoleRevokePermissionRequest request, StateStore.Batch batch) {
     Role role = requireRole(request.getRoleBytes());
-    List<Permission> rest = permissionsWithout(role, request.getKey(), request.getRangeEnd());
-    rejectIf(rest.size() == role.getKeyPermissionCount(), WireError.PERMISSION_NOT_GRANTED);
-    roles.put(batch, role.getName(), withPermissions(role, rest));
+    List<Permission> remaining = permissionsWithout(role, request.getKey(), request.getRangeEnd());
+    rejectIf(remaining.size() == role.getKeyPermissionCount(), WireError.PERMISSION_NOT_GRANTED);
+    roles.put(batch, role.getName(), withPermissions(role, remaining));
     incrementRevision(batch);
     return AuthRoleRevokePermissionResponse.getDefaultInstance();
   }
 
   private static List<Permission> permissionsWithout(
       Role role, ByteString key, ByteString rangeEnd) {
-    List<Permission> rest = new ArrayList<>(role.getKeyPermissionList());
-    rest.removeIf(each -> each.getKey().equals(key) && each.getRangeEnd().equals(rangeEnd));
-    return rest;
+    List<Permission> remaining = new ArrayList<>(role.getKeyPermissionList());
+    remaining.removeIf(each -> each.getKey().equals(key) && each.getRangeEnd().equals(rangeEnd));
+    return remaining;
   }
 
   private static Role withPermissions(Role role, List<Permission> permissions) {
@@ -377,7 +377,7 @@ public final class AuthStore implements AuthReads {
     rejectIf(!root.getRolesList().contains(ROOT), WireError.ROOT_ROLE_NOT_EXIST);
   }
 
-  private Optional<User> find(String name) {
+  private Optional<User> findUser(String name) {
     return Optional.ofNullable(users.find(ByteString.copyFromUtf8(name)));
   }
 

@@ -128,10 +128,10 @@ final class HashQueue {
     byAddress.computeIfAbsent(job.address, _ -> new FairQueue<>()).add(job.connection, job);
     if (++waiting > WAITING_MAX) {
       FairQueue<Job<?>> address =
-          largest(
+          findLargest(
               byAddress.values(),
               queue -> queue.holderQueues().stream().mapToInt(Collection::size).sum());
-      Job<?> newest = largest(address.holderQueues(), Collection::size).getLast();
+      Job<?> newest = findLargest(address.holderQueues(), Collection::size).getLast();
       remove(newest);
       rejected.add(newest.result);
     }
@@ -141,7 +141,7 @@ final class HashQueue {
   }
 
   /// Returns the largest element. In a tie it returns the last one, which would be served last.
-  private static <T> T largest(Collection<T> holders, ToIntFunction<T> size) {
+  private static <T> T findLargest(Collection<T> holders, ToIntFunction<T> size) {
     T largest = holders.iterator().next();
     int sizeMax = 0;
     for (T holder : holders) {
@@ -167,14 +167,14 @@ final class HashQueue {
   }
 
   private void runNext() {
-    Job<?> job = next();
+    Job<?> job = nextRunnableJob();
     if (job != null) {
-      pacing.run(holderToCharge(job), Work.FAILED_LOGIN, () -> finish(job, job.run()));
+      pacing.runAndCharge(holderToCharge(job), Work.FAILED_LOGIN, () -> finish(job, job.run()));
       executor.execute(this::runNext);
     }
   }
 
-  private synchronized @Nullable Job<?> next() {
+  private synchronized @Nullable Job<?> nextRunnableJob() {
     for (FairQueue<Job<?>> address : byAddress.values()) {
       for (SequencedSet<Job<?>> jobs : address.holderQueues()) {
         if (!pacing.mustWait(holderToCharge(jobs.getFirst()), Work.FAILED_LOGIN)) {

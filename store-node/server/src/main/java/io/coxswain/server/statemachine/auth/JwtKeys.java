@@ -38,7 +38,7 @@ record JwtKeys(Optional<Key> signing, Key verification) {
       }
       Key verification =
           requireKeyType(
-              pem.publicKeyOf(settings.privateKey()), settings.privateKey(), settings.method());
+              pem.derivePublicKey(settings.privateKey()), settings.privateKey(), settings.method());
       if (!settings.publicKey().isEmpty()
           && !verification.equals(pem.publicKey(settings.publicKey()))) {
         throw new ConfigRefused(

@@ -86,7 +86,7 @@ public final class JwtTokenProvider implements TokenProvider {
   }
 
   @Override
-  public CompletableFuture<String> assign(Caller user, Proposals proposals) {
+  public CompletableFuture<String> issueToken(Caller user, Proposals proposals) {
     if (keys.signing().isEmpty()) {
       return CompletableFuture.failedFuture(
           Status.UNKNOWN

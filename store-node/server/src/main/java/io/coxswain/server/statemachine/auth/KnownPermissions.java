@@ -44,7 +44,7 @@ final class KnownPermissions {
     Optional<Permissions> found = source.apply(user);
     if (found.isPresent()) {
       current.byUser.put(user, found.get());
-      current.ranges.addAndGet(found.get().size() + 1);
+      current.ranges.addAndGet(found.get().rangeCount() + 1);
     }
     return found;
   }

@@ -14,7 +14,7 @@ public final class NoTokens implements TokenProvider {
   }
 
   @Override
-  public CompletableFuture<String> assign(Caller user, Proposals proposals) {
+  public CompletableFuture<String> issueToken(Caller user, Proposals proposals) {
     return CompletableFuture.failedFuture(new RequestFailed(WireError.AUTH_FAILED));
   }
 }

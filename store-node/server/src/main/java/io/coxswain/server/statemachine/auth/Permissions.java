@@ -14,11 +14,11 @@ public record Permissions(boolean isRoot, KeyRangeSet readable, KeyRangeSet writ
   /// @param granted the permissions of all the user's roles
   static Permissions of(boolean isRoot, List<Permission> granted) {
     return new Permissions(
-        isRoot, ranges(granted, Permission.Type.READ), ranges(granted, Permission.Type.WRITE));
+        isRoot, mergeRanges(granted, Permission.Type.READ), mergeRanges(granted, Permission.Type.WRITE));
   }
 
   /// Merges the key ranges that allow one type of access. Unknown permission types allow nothing.
-  private static KeyRangeSet ranges(List<Permission> granted, Permission.Type wanted) {
+  private static KeyRangeSet mergeRanges(List<Permission> granted, Permission.Type wanted) {
     KeyRangeSet keys = new KeyRangeSet();
     for (Permission permission : granted) {
       if (List.of(wanted, Permission.Type.READWRITE).contains(permission.getPermType())) {
@@ -36,7 +36,7 @@ public record Permissions(boolean isRoot, KeyRangeSet readable, KeyRangeSet writ
     return isRoot || writable.covers(KeyRange.of(key, rangeEnd));
   }
 
-  int size() {
+  int rangeCount() {
     return readable.size() + writable.size();
   }
 }

@@ -42,7 +42,7 @@ public final class SimpleTokenProvider implements TokenProvider {
   }
 
   @Override
-  public CompletableFuture<String> assign(Caller user, Proposals proposals) {
+  public CompletableFuture<String> issueToken(Caller user, Proposals proposals) {
     InternalAuthenticateRequest login =
         InternalAuthenticateRequest.newBuilder()
             .setName(user.user())

@@ -21,7 +21,7 @@ public interface TokenProvider {
   /// @param user the user, with the auth revision at which the password was verified
   /// @return a future that can fail with "revision of auth store is old" if users or roles have
   ///     changed since. The password must then be verified again
-  CompletableFuture<String> assign(Caller user, Proposals proposals);
+  CompletableFuture<String> issueToken(Caller user, Proposals proposals);
 
   /// Creates the provider for the given settings.
   ///

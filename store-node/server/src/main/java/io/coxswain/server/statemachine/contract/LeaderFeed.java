@@ -31,7 +31,7 @@ public final class LeaderFeed {
   /// Subscribes to all later changes. The listener may also receive the current value.
   ///
   /// @return an action that unsubscribes the listener
-  public Runnable listen(Consumer<Lead> listener) {
+  public Runnable subscribe(Consumer<Lead> listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
   }

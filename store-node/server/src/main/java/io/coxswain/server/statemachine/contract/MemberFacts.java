@@ -47,7 +47,7 @@ public interface MemberFacts {
 
   /// Completes once this member has applied all entries that were committed when it started. Until
   /// then, local reads are stale.
-  CompletableFuture<Void> caughtUp();
+  CompletableFuture<Void> whenCaughtUp();
 
   /// Returns the size of the state store on disk, which is always positive.
   long dbSizeBytes();
@@ -58,7 +58,7 @@ public interface MemberFacts {
   long quotaBytes();
 
   /// Whether this member rejects writes because its disk is nearly full.
-  boolean diskIsLow();
+  boolean isDiskSpaceLow();
 
   /// The tenants that this member has applied. The instance stays the same until they change.
   Tenants tenants();
@@ -67,7 +67,7 @@ public interface MemberFacts {
   TenantSpace tenantSpace();
 
   /// The number of leases of a tenant's users.
-  long leasesOf(Tenant tenant);
+  long leaseCountOf(Tenant tenant);
 
   /// Returns the tenant meters, which are one instance for the life of the process.
   TenantMeters tenantMeters();

@@ -24,7 +24,7 @@ public interface Proposals {
   /// `CANCELED`.
   default CompletableFuture<Applied> propose(
       Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
-    return claim.tryTake()
+    return claim.tryClaim()
         ? propose(caller, kind, request)
         : CompletableFuture.failedFuture(new RequestFailed(WireError.CANCELED));
   }

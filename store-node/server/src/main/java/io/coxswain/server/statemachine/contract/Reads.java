@@ -7,5 +7,5 @@ public interface Reads {
 
   /// Completes when this member's state holds everything that was committed before the call. Fails with
   /// [io.coxswain.server.base.fault.RequestFailed] (no leader, leader changed, timeout).
-  CompletableFuture<Void> linearizable();
+  CompletableFuture<Void> awaitReadIndex();
 }

@@ -48,7 +48,7 @@ public enum RequestKind {
   }
 
   /// Returns the lowest feature level at which members can apply this kind of request.
-  public FeatureLevel level() {
+  public FeatureLevel requiredLevel() {
     return switch (this) {
       case FEATURE_LEVEL, TENANT, STANDBY, COORDINATION -> FeatureLevel.TWO;
       default -> FeatureLevel.ONE;

@@ -13,14 +13,14 @@ public final class WriteClaim {
 
   /// Claims the write for proposal, which prevents its withdrawal. Returns false if it has already
   /// been withdrawn.
-  public synchronized boolean tryTake() {
+  public synchronized boolean tryClaim() {
     if (state == State.FREE) {
       state = State.TAKEN;
     }
     return state == State.TAKEN;
   }
 
-  /// Undoes [#tryTake()]. Call it only if Raft has neither appended nor forwarded the write.
+  /// Undoes [#tryClaim()]. Call it only if Raft has neither appended nor forwarded the write.
   public synchronized void release() {
     if (state == State.TAKEN) {
       state = State.FREE;

@@ -44,7 +44,7 @@ final class Checkpoints {
   /// The leases that may have a checkpoint from this leader or an earlier one. A lease is removed
   /// when clearing its checkpoint is proposed. The map is keyed by ID, because an in-flight
   /// checkpoint also applies to a later lease with the same ID.
-  private final Map<Long, Lease> marked = new HashMap<>();
+  private final Map<Long, Lease> checkpointed = new HashMap<>();
 
   private long termStartNanos;
   private long recentTermNanos = Long.MAX_VALUE;
@@ -74,14 +74,14 @@ final class Checkpoints {
   ///
   /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
   void promote(long recentTermNanos) {
-    leaseStore.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::mark);
+    leaseStore.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::markCheckpointed);
     this.recentTermNanos = recentTermNanos;
     termStartNanos = clock.nanoTime();
-    schedule(termStartNanos, leaseStore.size());
+    scheduleNextRound(termStartNanos, leaseStore.size());
   }
 
   void demote() {
-    marked.clear();
+    checkpointed.clear();
     roundAtNanos = Long.MAX_VALUE;
   }
 
@@ -90,16 +90,16 @@ final class Checkpoints {
     return roundAtNanos;
   }
 
-  private void schedule(long now, int leases) {
+  private void scheduleNextRound(long now, int leases) {
     long interval = enabled ? ROUND_NANOS : Long.MAX_VALUE;
-    if (isUnstable(now)) {
+    if (isLeadershipUnstable(now)) {
       long grown = (now - termStartNanos) / ROUNDS_PER_TERM;
       interval = Math.min(interval, Math.max(Math.max(NANOS, grown), leases * NANOS_PER_LEASE));
     }
     roundAtNanos = interval == Long.MAX_VALUE ? interval : now + interval;
   }
 
-  private boolean isUnstable(long now) {
+  private boolean isLeadershipUnstable(long now) {
     return recentTermNanos != Long.MAX_VALUE
         && (now - termStartNanos) / STABLE_TERMS < recentTermNanos;
   }
@@ -112,18 +112,18 @@ final class Checkpoints {
     if (roundAtNanos == Long.MAX_VALUE || now - roundAtNanos < 0) {
       return;
     }
-    schedule(now, tracked.size());
-    if (!isUnstable(now)) {
-      marked.values().removeIf(lease -> leaseStore.find(lease.id()) != lease);
+    scheduleNextRound(now, tracked.size());
+    if (!isLeadershipUnstable(now)) {
+      checkpointed.values().removeIf(lease -> leaseStore.find(lease.id()) != lease);
     }
     List<LeaseCheckpoint> due = new ArrayList<>();
     for (Lease lease : tracked) {
       long left = Math.ceilDiv(lease.deadlineNanos() - now, NANOS);
-      if (lease.remainingSeconds() > 0 && marked.get(lease.id()) != lease) {
-        due.add(checkpoint(lease, 0)); // clear the checkpoint of an earlier lease with this ID
+      if (lease.remainingSeconds() > 0 && checkpointed.get(lease.id()) != lease) {
+        due.add(newCheckpoint(lease, 0)); // clear the checkpoint of an earlier lease with this ID
       } else if (left > 0 && needsCheckpoint(lease, left, now)) {
-        mark(lease);
-        due.add(checkpoint(lease, left));
+        markCheckpointed(lease);
+        due.add(newCheckpoint(lease, left));
       }
     }
     if (!due.isEmpty()) {
@@ -134,7 +134,7 @@ final class Checkpoints {
   private boolean needsCheckpoint(Lease lease, long leftSeconds, long now) {
     long written = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
     long surplus = Math.min(written, Expiry.TRACKED_TTL_SECONDS_MAX) - leftSeconds;
-    boolean outlivesLeaders = isUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
+    boolean outlivesLeaders = isLeadershipUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
     return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
   }
 
@@ -143,8 +143,8 @@ final class Checkpoints {
   CompletableFuture<Void> clear(Collection<Lease> renewed) {
     List<LeaseCheckpoint> cleared = new ArrayList<>();
     for (Lease lease : renewed) {
-      if (marked.remove(lease.id()) != null || lease.remainingSeconds() > 0) {
-        cleared.add(checkpoint(lease, 0));
+      if (checkpointed.remove(lease.id()) != null || lease.remainingSeconds() > 0) {
+        cleared.add(newCheckpoint(lease, 0));
       }
     }
     return cleared.isEmpty()
@@ -156,15 +156,15 @@ final class Checkpoints {
   /// has failed.
   void markUncleared(Collection<Lease> uncleared) {
     if (enabled || recentTermNanos != Long.MAX_VALUE) {
-      uncleared.forEach(this::mark);
+      uncleared.forEach(this::markCheckpointed);
     }
   }
 
-  private void mark(Lease lease) {
-    marked.put(lease.id(), lease);
+  private void markCheckpointed(Lease lease) {
+    checkpointed.put(lease.id(), lease);
   }
 
-  private static LeaseCheckpoint checkpoint(Lease lease, long remainingSeconds) {
+  private static LeaseCheckpoint newCheckpoint(Lease lease, long remainingSeconds) {
     return LeaseCheckpoint.newBuilder().setID(lease.id()).setRemainingTTL(remainingSeconds).build();
   }
 }

@@ -82,7 +82,7 @@ final class Expiry {
     demote();
     tracking = true;
     for (Lease lease : leaseStore.all()) {
-      track(lease, nanos(seconds.applyAsLong(lease)) + extensionNanos);
+      track(lease, cappedTtlNanos(seconds.applyAsLong(lease)) + extensionNanos);
     }
   }
 
@@ -107,10 +107,10 @@ final class Expiry {
         untrack(id);
         continue;
       }
-      lease.markSeen(clock.nanoTime());
+      lease.recordFirstSeen(clock.nanoTime());
       if (tracking && tracked.get(id) != lease) {
         untrack(id);
-        track(lease, nanos(lease.ttlSeconds()));
+        track(lease, cappedTtlNanos(lease.ttlSeconds()));
       }
     }
     return removed;
@@ -118,7 +118,7 @@ final class Expiry {
 
   /// Extends the deadline to the full TTL after `fromNanos`. Never shortens it.
   void renew(Lease lease, long fromNanos) {
-    long deadline = fromNanos + nanos(lease.ttlSeconds());
+    long deadline = fromNanos + cappedTtlNanos(lease.ttlSeconds());
     if (deadline - lease.deadlineNanos() > 0) {
       lease.setDeadlineNanos(deadline);
     }
@@ -140,7 +140,7 @@ final class Expiry {
     while (!revoking.isEmpty() && revoking.firstEntry().getValue().retryNanos() - now <= 0) {
       Lease late = revoking.firstEntry().getKey();
       clearRevocation(late);
-      revoke(late, now, expired);
+      startRevocation(late, now, expired);
     }
     while (canCheckMore() && checks.element().atNanos() - now <= 0) {
       Lease lease = checks.remove().lease();
@@ -170,7 +170,7 @@ final class Expiry {
   }
 
   private void expireIfDue(Lease lease, long now, List<Long> expired) {
-    if (!isCurrent(lease)) {
+    if (!isTracked(lease)) {
       return;
     }
     if (lease.deadlineNanos() - now > 0) {
@@ -179,7 +179,7 @@ final class Expiry {
       expiredCount.increment();
       pacing.charge(
           ownerOf(lease), Work.LEASE_EXPIRY, REVOCATION_NANOS * (1 + lease.keys().size()));
-      revoke(lease, now, expired);
+      startRevocation(lease, now, expired);
     }
   }
 
@@ -227,7 +227,7 @@ final class Expiry {
     }
   }
 
-  private void revoke(Lease lease, long now, List<Long> expired) {
+  private void startRevocation(Lease lease, long now, List<Long> expired) {
     Revocation proposed = new Revocation(now + retry.get().toNanos(), 1 + lease.keys().size());
     revoking.putLast(lease, proposed);
     inFlight += proposed.weight();
@@ -242,11 +242,11 @@ final class Expiry {
 
   /// Whether this lease object is still tracked. The comparison is by identity, because a new lease
   /// can reuse the ID of a revoked one.
-  private boolean isCurrent(Lease lease) {
+  private boolean isTracked(Lease lease) {
     return tracked.get(lease.id()) == lease;
   }
 
-  private static long nanos(long ttlSeconds) {
+  private static long cappedTtlNanos(long ttlSeconds) {
     return Math.min(ttlSeconds, TRACKED_TTL_SECONDS_MAX) * NANOS;
   }
 

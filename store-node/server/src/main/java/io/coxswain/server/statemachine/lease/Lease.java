@@ -84,7 +84,7 @@ final class Lease {
   }
 
   /// Records when the lessor first saw this lease. Later calls have no effect.
-  void markSeen(long nowNanos) {
+  void recordFirstSeen(long nowNanos) {
     if (!seen) {
       seen = true;
       seenNanos = nowNanos;
@@ -93,7 +93,7 @@ final class Lease {
 
   /// A lower bound of the time since the grant.
   long ageNanos(long nowNanos) {
-    markSeen(nowNanos);
+    recordFirstSeen(nowNanos);
     return nowNanos - seenNanos;
   }
 

@@ -49,7 +49,7 @@ public final class LeaseStore {
   private volatile Map<Long, Lease> leases = new ConcurrentHashMap<>();
   private volatile Multiset<String> owners = ConcurrentHashMultiset.create();
 
-  /// The IDs of the leases that changed since the last [#takeChanged()]. As a set, it is bounded by
+  /// The IDs of the leases that changed since the last [#drainChangedIds()]. As a set, it is bounded by
   /// the number of existing and recently revoked leases.
   private final Set<Long> changed = ConcurrentHashMap.newKeySet();
 
@@ -184,7 +184,7 @@ public final class LeaseStore {
 
   /// Returns and clears the IDs of the leases that were granted, revoked or checkpointed. Read the
   /// leases only after this call, so that a concurrent change is either seen or reported next time.
-  List<Long> takeChanged() {
+  List<Long> drainChangedIds() {
     List<Long> taken = List.copyOf(changed);
     taken.forEach(changed::remove);
     return taken;

@@ -116,12 +116,12 @@ public final class Lessor implements Lane<Lessor.Event> {
   }
 
   /// Returns the number of successful renewals since startup. Thread-safe.
-  public long renewals() {
+  public long renewalCount() {
     return renewals.sum();
   }
 
   /// Returns the number of leases that this member has expired since startup. Thread-safe.
-  public long expirations() {
+  public long expirationCount() {
     return expiry.expiredCount();
   }
 
@@ -147,7 +147,7 @@ public final class Lessor implements Lane<Lessor.Event> {
       }
       case Event.Deposed _ -> demote();
       case Event.Look _ -> {}
-      case Event.Asked(Question request) -> accept(request);
+      case Event.Asked(Question request) -> queueForConfirmation(request);
     }
   }
 
@@ -156,7 +156,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     processLeaseChanges();
     while (!rounds.isEmpty() && rounds.element().confirmed().isDone()) {
       failureOf(rounds.element().confirmed())
-          .ifPresentOrElse(this::failRounds, () -> takeOldestRound().forEach(this::respond));
+          .ifPresentOrElse(this::failRounds, () -> removeOldestRound().forEach(this::respond));
     }
     if (!waiting.isEmpty()) {
       List<Question> inRound = waiting;
@@ -170,7 +170,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
-  private List<Question> takeOldestRound() {
+  private List<Question> removeOldestRound() {
     List<Question> requests = rounds.remove().requests();
     unconfirmed -= requests.size();
     return requests;
@@ -180,7 +180,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// cannot succeed, because the checkpoints that the oldest should have cleared may remain.
   private void failRounds(WireError error) {
     while (!rounds.isEmpty()) {
-      List<Question> failed = takeOldestRound();
+      List<Question> failed = removeOldestRound();
       checkpoints.markUncleared(leasesToRenew(failed));
       failed.forEach(request -> request.fail(error));
     }
@@ -233,7 +233,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
-  private void accept(Question request) {
+  private void queueForConfirmation(Question request) {
     if (term == 0) {
       request.fail(WireError.NOT_LEADER);
     } else if (unconfirmed >= PENDING_REQUESTS_MAX) {
@@ -290,7 +290,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   }
 
   private void processLeaseChanges() {
-    for (Long revokedId : expiry.onLeasesChanged(leaseStore.takeChanged())) {
+    for (Long revokedId : expiry.onLeasesChanged(leaseStore.drainChangedIds())) {
       List<Question.Renew> renewals = lateRenewals.remove(revokedId);
       if (renewals != null) {
         lateRenewalCount -= renewals.size();

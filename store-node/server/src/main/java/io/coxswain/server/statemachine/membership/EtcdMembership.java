@@ -46,7 +46,7 @@ public final class EtcdMembership {
   /// @param snapshot the membership at the WAL's last snapshot record
   /// @param changes the applied changes after that record, of which etcd may have rejected some
   /// @throws IllegalArgumentException if the list lacks a member
-  public static MemberList correct(
+  public static MemberList correctMemberList(
       MemberList stored, ConfState snapshot, List<ConfChange> changes) {
     for (long id : Iterables.concat(snapshot.voters(), snapshot.learners())) {
       if (!stored.contains(id) && !hasChange(changes, id, ConfChange.Kind.REMOVE)) {
@@ -74,7 +74,7 @@ public final class EtcdMembership {
     if (!isValid(change)) {
       return false;
     }
-    list = list.after(list.toConfState(), change, index);
+    list = list.withChange(list.toConfState(), change, index);
     return true;
   }
 
@@ -86,14 +86,14 @@ public final class EtcdMembership {
     ConfigChangeContext context = ConfigChangeContext.decode(id, change.context());
     List<Long> learners = list.toConfState().learners();
     return switch (change.kind()) {
-      case ADD_VOTER -> context.promote() ? learners.contains(id) : isNew(context);
-      case ADD_LEARNER -> isNew(context) && learners.size() < learnersMax;
+      case ADD_VOTER -> context.promote() ? learners.contains(id) : isNewMember(context);
+      case ADD_LEARNER -> isNewMember(context) && learners.size() < learnersMax;
       case REMOVE -> list.contains(id);
       case UPDATE -> list.contains(id) && hasUniqueUrls(context);
     };
   }
 
-  private boolean isNew(ConfigChangeContext context) {
+  private boolean isNewMember(ConfigChangeContext context) {
     return !list.contains(context.memberId()) && hasUniqueUrls(context);
   }
 

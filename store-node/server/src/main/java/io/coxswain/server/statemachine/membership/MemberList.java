@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// The replicated member list. It is immutable, so each change returns a new list. A cluster starts
 /// with an empty list, and its first log entries add the initial members.
 ///
-/// The state machine calls [#after] for every committed membership change and [#withAttributes] for
+/// The state machine calls [#withChange] for every committed membership change and [#withAttributes] for
 /// every `ClusterMemberAttrSetRequest`, and stores [#encode()] in the batch of the same index.
 ///
 /// @param index the log index of the last change that took effect; 0 if none did
@@ -33,12 +33,12 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     removedIds = Set.copyOf(removedIds);
   }
 
-  /// Returns the list after a committed change. A change that Raft ignores (see [ConfState#after])
+  /// Returns the list after a committed change. A change that Raft ignores (see [ConfState#withChange])
   /// is also ignored here.
   ///
   /// @param before the Raft configuration before the change
   /// @param index the log index of the change
-  public MemberList after(ConfState before, ConfChange change, long index) {
+  public MemberList withChange(ConfState before, ConfChange change, long index) {
     if (!before.allows(change)) {
       return this;
     }

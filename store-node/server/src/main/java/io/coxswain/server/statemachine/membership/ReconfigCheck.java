@@ -96,7 +96,7 @@ public final class ReconfigCheck {
     // The new member counts as unhealthy until it has joined. A single voter is exempt, or its
     // cluster could never grow.
     int voters = voters().size();
-    if (strict && voters > 1 && healthyVoters() < Quorum.of(voters + 1)) {
+    if (strict && voters > 1 && healthyVoters() < Quorum.sizeFor(voters + 1)) {
       return new Verdict.Denied(WireError.UNHEALTHY);
     }
     return new Verdict.Allowed(
@@ -124,7 +124,7 @@ public final class ReconfigCheck {
     if (strict && !hasStartedQuorum(voters(), 1, 1)) {
       return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
     }
-    if (strict && voters > 1 && healthyVoters() < Quorum.of(voters + 1)) {
+    if (strict && voters > 1 && healthyVoters() < Quorum.sizeFor(voters + 1)) {
       return new Verdict.Denied(WireError.UNHEALTHY);
     }
     return new Verdict.Allowed(
@@ -150,7 +150,7 @@ public final class ReconfigCheck {
         return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
       }
       int healthyAfter = healthyVoters() - (isHealthy(id) ? 1 : 0);
-      if (strict && healthyAfter < Quorum.of(others.size())) {
+      if (strict && healthyAfter < Quorum.sizeFor(others.size())) {
         return new Verdict.Denied(WireError.UNHEALTHY);
       }
     }
@@ -193,7 +193,7 @@ public final class ReconfigCheck {
     long started =
         joiningStarted + voters.stream().filter(voter -> !voter.name().isEmpty()).count();
     int after = voters.size() + joining;
-    return (started == 1 && after == 2) || started >= Quorum.of(after);
+    return (started == 1 && after == 2) || started >= Quorum.sizeFor(after);
   }
 
   private static boolean hasStartedQuorum(List<Member> voters, int joining) {

@@ -36,7 +36,7 @@ public final class AnswerSpace {
       return false;
     }
     try {
-      ReadCost cost = txn.cost(query, before);
+      ReadCost cost = txn.estimateCost(query, before);
       remaining = before.minus(cost);
       reservedBytes += cost.bytes();
       return true;

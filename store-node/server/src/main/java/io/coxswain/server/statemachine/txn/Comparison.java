@@ -24,7 +24,7 @@ public final class Comparison {
     boolean[] any = {false};
     boolean all =
         keys.visit(
-            query(compare, revision),
+            toRangeQuery(compare, revision),
             keyValue -> {
               any[0] = true;
               return evaluate(compare, keyValue);
@@ -39,7 +39,7 @@ public final class Comparison {
   ///
   /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
   public static long estimateNanos(KvReads keys, Compare compare, long nanosMax) {
-    return keys.estimateVisitNanos(query(compare, 0), nanosMax);
+    return keys.estimateVisitNanos(toRangeQuery(compare, 0), nanosMax);
   }
 
   private static boolean evaluate(Compare compare, KeyValue keyValue) {
@@ -63,7 +63,7 @@ public final class Comparison {
     };
   }
 
-  private static RangeQuery query(Compare compare, long revision) {
+  private static RangeQuery toRangeQuery(Compare compare, long revision) {
     // The key index has the revisions and the version, so comparing them needs no values.
     boolean keysOnly =
         switch (compare.getTarget()) {

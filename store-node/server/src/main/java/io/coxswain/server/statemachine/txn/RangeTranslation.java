@@ -22,8 +22,8 @@ public final class RangeTranslation {
         request.getRangeEnd(),
         request.getRevision(),
         Math.max(0, request.getLimit()),
-        order(request.getSortOrder()),
-        target(request.getSortTarget()),
+        toOrder(request.getSortOrder()),
+        toTarget(request.getSortTarget()),
         request.getKeysOnly(),
         request.getCountOnly(),
         new Filters(
@@ -42,7 +42,7 @@ public final class RangeTranslation {
         .build();
   }
 
-  private static Order order(SortOrder order) {
+  private static Order toOrder(SortOrder order) {
     return switch (order) {
       case NONE -> Order.NONE;
       case ASCEND -> Order.ASCENDING;
@@ -51,7 +51,7 @@ public final class RangeTranslation {
     };
   }
 
-  private static Target target(SortTarget target) {
+  private static Target toTarget(SortTarget target) {
     return switch (target) {
       case KEY -> Target.KEY;
       case VERSION -> Target.VERSION;

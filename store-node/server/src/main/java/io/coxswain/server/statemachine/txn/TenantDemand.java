@@ -47,7 +47,7 @@ public final class TenantDemand {
   }
 
   private void add(PutRequest put) {
-    for (Tenant tenant : space.tenants().covering(put.getKey())) {
+    for (Tenant tenant : space.tenants().tenantsOfKey(put.getKey())) {
       if (tenant.getLimits().getBytes() > 0 || tenant.getLimits().getKeys() > 0) {
         puts.computeIfAbsent(tenant, _ -> new ArrayList<>()).add(put);
       }
@@ -59,13 +59,13 @@ public final class TenantDemand {
     List<TenantExcess> excesses = new ArrayList<>();
     puts.forEach((tenant, tenantPuts) -> {
       TenantSpace.Usage usage = space.usageOf(tenant);
-      if (TenantResource.BYTES.exceeds(tenant, usage.bytes() + bytesOf(tenantPuts))) {
+      if (TenantResource.BYTES.exceedsLimit(tenant, usage.bytes() + bytesOf(tenantPuts))) {
         excesses.add(new TenantExcess(tenant, TenantResource.BYTES));
       }
       // Look up the keys only if the tenant is close to its limit.
-      if (TenantResource.KEYS.exceeds(tenant, usage.keys() + tenantPuts.size())) {
-        long added = createdKeys(tenantPuts) - deletedKeys(tenant);
-        if (added > 0 && TenantResource.KEYS.exceeds(tenant, usage.keys() + added)) {
+      if (TenantResource.KEYS.exceedsLimit(tenant, usage.keys() + tenantPuts.size())) {
+        long added = countCreatedKeys(tenantPuts) - countDeletedKeys(tenant);
+        if (added > 0 && TenantResource.KEYS.exceedsLimit(tenant, usage.keys() + added)) {
           excesses.add(new TenantExcess(tenant, TenantResource.KEYS));
         }
       }
@@ -77,7 +77,7 @@ public final class TenantDemand {
   /// limit are omitted.
   public Stream<Tenant> tenantsWithNewKeys() {
     return puts.entrySet().stream()
-        .filter(tenantPuts -> createdKeys(tenantPuts.getValue()) > 0)
+        .filter(tenantPuts -> countCreatedKeys(tenantPuts.getValue()) > 0)
         .map(Map.Entry::getKey);
   }
 
@@ -95,17 +95,17 @@ public final class TenantDemand {
 
   /// Counts the puts that create a key. This includes a put that recreates a key after an
   /// open-ended deletion in the same request.
-  private long createdKeys(List<PutRequest> tenantPuts) {
+  private long countCreatedKeys(List<PutRequest> tenantPuts) {
     return tenantPuts.stream()
         .map(PutRequest::getKey)
         .filter(key -> space.storedBytes(key) == 0 || deleted.contains(key))
         .count();
   }
 
-  private long deletedKeys(Tenant tenant) {
+  private long countDeletedKeys(Tenant tenant) {
     return Tenants.rangesOf(tenant).stream()
-        .flatMap(range -> deleted.within(range).stream())
-        .mapToLong(space::count)
+        .flatMap(range -> deleted.intersection(range).stream())
+        .mapToLong(space::countKeys)
         .sum();
   }
 }

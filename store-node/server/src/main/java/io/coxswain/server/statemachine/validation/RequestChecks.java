@@ -44,7 +44,7 @@ public final class RequestChecks {
             || (request.getSortOrder() == SortOrder.ASCEND
                 && request.getSortTarget() == SortTarget.KEY);
     if (!naturalOrder) {
-      throw unimplemented("RangeStream does not support custom sort orders");
+      throw unimplementedError("RangeStream does not support custom sort orders");
     }
     boolean filtered =
         request.getMinModRevision() != 0
@@ -52,7 +52,7 @@ public final class RequestChecks {
             || request.getMinCreateRevision() != 0
             || request.getMaxCreateRevision() != 0;
     if (filtered) {
-      throw unimplemented("RangeStream does not support revision filters");
+      throw unimplementedError("RangeStream does not support revision filters");
     }
   }
 
@@ -80,16 +80,16 @@ public final class RequestChecks {
   /// because that cluster had its own. It skips the overlap check, because a revision copied from a
   /// watch can put a key and then delete it.
   public static void checkImportedTxn(TxnRequest request) {
-    rejectIf(depth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
+    rejectIf(nestingDepth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
     var _ = checkOperations(request, Integer.MAX_VALUE);
   }
 
-  private static int depth(TxnRequest request) {
+  private static int nestingDepth(TxnRequest request) {
     int below = 0;
     for (List<RequestOp> branch : List.of(request.getSuccessList(), request.getFailureList())) {
       for (RequestOp operation : branch) {
         if (operation.hasRequestTxn()) {
-          below = Math.max(below, depth(operation.getRequestTxn()));
+          below = Math.max(below, nestingDepth(operation.getRequestTxn()));
         }
       }
     }
@@ -130,7 +130,7 @@ public final class RequestChecks {
     return all;
   }
 
-  private static RuntimeException unimplemented(String text) {
+  private static RuntimeException unimplementedError(String text) {
     return Status.UNIMPLEMENTED.withDescription(text).asRuntimeException();
   }
 }

@@ -10,7 +10,7 @@ final class Backlog {
   private final TreeMap<Spot, Watcher> watchers = new TreeMap<>();
 
   /// The revision at which [CatchUp] continues its pass over the history.
-  long sweep;
+  long scanRevision;
 
   void add(long next, Watcher watcher) {
     watchers.put(new Spot(next, watcher.number()), watcher);
@@ -26,7 +26,7 @@ final class Backlog {
 
   /// Returns a live view of the watchers whose next revision is `revision` or later. Copy the view
   /// before changing the state of any watcher in it.
-  SortedMap<Spot, Watcher> from(long revision) {
+  SortedMap<Spot, Watcher> watchersFrom(long revision) {
     return watchers.tailMap(new Spot(revision, Long.MIN_VALUE));
   }
 

@@ -30,11 +30,11 @@ final class CatchUp {
   /// @param events the event limit; an event counts once for each watcher that receives it
   private record Bounds(long bytes, int watchers, long events) {}
 
-  private static final Bounds EFFICIENT = new Bounds(BATCH_BYTES_MAX, 4096, Long.MAX_VALUE);
+  private static final Bounds LARGE_BATCH = new Bounds(BATCH_BYTES_MAX, 4096, Long.MAX_VALUE);
 
   /// The batch limits while several users have watchers or pacing is active. They are small because
   /// other users' live events wait for the current step.
-  private static final Bounds SHORT = new Bounds(64 << 10, 64, 512);
+  private static final Bounds SMALL_BATCH = new Bounds(64 << 10, 64, 512);
 
   private final WatcherTable table;
   private final Delivery delivery;
@@ -72,19 +72,19 @@ final class CatchUp {
       return false;
     }
     Backlog backlog = turn.getValue();
-    pacing.run(
+    pacing.runAndCharge(
         turn.getKey(),
         Work.WATCH,
         () -> {
-          markCaughtUpSynced(backlog, current);
-          stepInRing(backlog, current);
-          stepInHistory(backlog, current);
+          markSyncedIfCaughtUp(backlog, current);
+          catchUpFromRing(backlog, current);
+          catchUpFromHistory(backlog, current);
         });
     return !table.hasNoBacklog();
   }
 
-  private Bounds bounds() {
-    return table.isShared() || pacing.isPacing() ? SHORT : EFFICIENT;
+  private Bounds batchLimits() {
+    return table.hasMultipleUsers() || pacing.isPacing() ? SMALL_BATCH : LARGE_BATCH;
   }
 
   /// Cancels a watcher because a revision that it needs was compacted.
@@ -92,37 +92,37 @@ final class CatchUp {
     table.remove(watcher);
     // As in etcd, the reason is empty, because the compact revision identifies the error.
     watcher.stream()
-        .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), compacted, ""));
+        .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.lastRevision(), compacted, ""));
   }
 
   /// Marks the watchers that need only future revisions as synced.
-  private void markCaughtUpSynced(Backlog backlog, long current) {
-    for (Watcher watcher : selectWatchers(backlog.from(current + 1), Long.MAX_VALUE, bounds())) {
-      table.move(watcher, new WatcherState.Synced(watcher.state().next()));
+  private void markSyncedIfCaughtUp(Backlog backlog, long current) {
+    for (Watcher watcher : selectWatchers(backlog.watchersFrom(current + 1), Long.MAX_VALUE, batchLimits())) {
+      table.changeState(watcher, new WatcherState.Synced(watcher.state().next()));
     }
   }
 
   /// Serves the watchers whose next revision is still in the ring, which is the common case.
-  private void stepInRing(Backlog backlog, long current) {
-    SortedMap<Backlog.Spot, Watcher> inRing = backlog.from(ring.first());
+  private void catchUpFromRing(Backlog backlog, long current) {
+    SortedMap<Backlog.Spot, Watcher> inRing = backlog.watchersFrom(ring.firstRevision());
     if (inRing.isEmpty()) {
       return;
     }
     List<SharedRevision> batch =
-        ring.read(inRing.firstKey().next(), bounds().bytes()).stream()
+        ring.read(inRing.firstKey().next(), batchLimits().bytes()).stream()
             .filter(revision -> revision.revision() <= current)
             .toList();
     // The batch is empty if the ring has just evicted the revision. The history then serves it.
     if (!batch.isEmpty()) {
-      serve(new Piece(batch, batch.getLast().revision()), inRing, current);
+      deliverBatch(new Piece(batch, batch.getLast().revision()), inRing, current);
     }
   }
 
-  private void stepInHistory(Backlog backlog, long current) {
-    long end = Math.min(ring.first() - 1, current);
-    SortedMap<Backlog.Spot, Watcher> above = backlog.from(backlog.sweep);
+  private void catchUpFromHistory(Backlog backlog, long current) {
+    long end = Math.min(ring.firstRevision() - 1, current);
+    SortedMap<Backlog.Spot, Watcher> above = backlog.watchersFrom(backlog.scanRevision);
     if (above.isEmpty() || above.firstKey().next() > end) {
-      above = backlog.from(0);
+      above = backlog.watchersFrom(0);
     }
     if (above.isEmpty() || above.firstKey().next() > end) {
       return;
@@ -130,19 +130,19 @@ final class CatchUp {
     long from = above.firstKey().next();
     try {
       Watcher first = above.firstEntry().getValue();
-      if (first.unsent() != null) {
+      if (first.unsentPart() != null) {
         large.sendNext(first, current);
         // Advance the scan, so that watchers at later revisions are served between fragments.
-        backlog.sweep = from + 1;
+        backlog.scanRevision = from + 1;
         return;
       }
       Piece batch = readHistory(from, end);
       if (batch.through() < from) {
-        large.assignParts(from, selectWatchers(above, from, EFFICIENT), current);
-        backlog.sweep = from;
+        large.assignParts(from, selectWatchers(above, from, LARGE_BATCH), current);
+        backlog.scanRevision = from;
       } else {
-        backlog.sweep = batch.through() + 1;
-        serve(batch, above, current);
+        backlog.scanRevision = batch.through() + 1;
+        deliverBatch(batch, above, current);
       }
     } catch (KvReads.RevisionCompacted _) {
       cancelAllCompacted(backlog, reads.compactedRevision());
@@ -150,26 +150,26 @@ final class CatchUp {
       if (StateStore.Damaged.findIn(failure).isEmpty()) {
         throw failure;
       }
-      for (Watcher watcher : firstBelow(above, from + 1)) {
+      for (Watcher watcher : watchersBelow(above, from + 1)) {
         table.remove(watcher);
         watcher.stream()
-            .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), 0, DAMAGED));
+            .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.lastRevision(), 0, DAMAGED));
       }
     }
   }
 
   private void cancelAllCompacted(Backlog backlog, long compacted) {
-    for (Watcher watcher : firstBelow(backlog.from(0), compacted)) {
+    for (Watcher watcher : watchersBelow(backlog.watchersFrom(0), compacted)) {
       cancelCompacted(watcher, compacted);
     }
   }
 
   /// Returns the watchers whose next revision is below `revision`, up to the limit for one step.
   /// Unlike [#selectWatchers], it includes those in the middle of a large revision.
-  private List<Watcher> firstBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
+  private List<Watcher> watchersBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
     return watchers.values().stream()
         .takeWhile(watcher -> watcher.state().next() < revision)
-        .limit(bounds().watchers())
+        .limit(batchLimits().watchers())
         .toList();
   }
 
@@ -177,7 +177,7 @@ final class CatchUp {
   /// `from` is large.
   private Piece readHistory(long from, long end) {
     List<SharedRevision> revisions = new ArrayList<>();
-    try (ChangeCursor cursor = past.from(from)) {
+    try (ChangeCursor cursor = past.openCursor(from)) {
       long bytes = 0;
       long revisionBytes = 0;
       List<Change> changes = new ArrayList<>();
@@ -188,7 +188,7 @@ final class CatchUp {
           bytes += addRevision(changes, revisions);
           changes = new ArrayList<>();
           revisionBytes = 0;
-          if (bytes >= bounds().bytes()) {
+          if (bytes >= batchLimits().bytes()) {
             return new Piece(revisions, revision - 1);
           }
         }
@@ -215,8 +215,8 @@ final class CatchUp {
     return shared.bytes();
   }
 
-  private void serve(Piece batch, SortedMap<Backlog.Spot, Watcher> from, long current) {
-    List<Watcher> group = selectWatchers(from, batch.through(), bounds());
+  private void deliverBatch(Piece batch, SortedMap<Backlog.Spot, Watcher> from, long current) {
+    List<Watcher> group = selectWatchers(from, batch.through(), batchLimits());
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
     long through = collectEvents(interests, batch);
@@ -238,16 +238,16 @@ final class CatchUp {
     for (SharedRevision revision : batch.revisions()) {
       for (int i = 0; i < revision.size(); i++) {
         int position = i;
-        interests.forEachInterestedIn(
+        interests.forEachWatcherOf(
             revision.keyAt(i),
             watcher -> {
-              watcher.collect(revision, position);
+              watcher.collectEvent(revision, position);
               events[0]++;
             });
       }
       previousBytes += revision.previousBytes();
       revision.dropPreviousValues();
-      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= bounds().events()) {
+      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= batchLimits().events()) {
         return revision.revision();
       }
     }
@@ -261,7 +261,7 @@ final class CatchUp {
     return from.entrySet().stream()
         .takeWhile(entry -> entry.getKey().next() <= through)
         .map(entry -> entry.getValue())
-        .filter(watcher -> watcher.unsent() == null)
+        .filter(watcher -> watcher.unsentPart() == null)
         .limit(bounds.watchers())
         .toList();
   }

@@ -36,11 +36,11 @@ final class Delivery {
       return true;
     }
     if (!canSendTo(watcher)) {
-      table.move(watcher, new WatcherState.Blocked(watcher.firstPendingRevision()));
+      table.changeState(watcher, new WatcherState.Blocked(watcher.firstPendingRevision()));
       watcher.dropPending();
       return false;
     }
-    List<Event> events = watcher.takePending();
+    List<Event> events = watcher.drainPendingEvents();
     if (watcher.spec().fragment()) {
       sendInFragments(watcher, through, events);
     } else {
@@ -61,7 +61,7 @@ final class Delivery {
   /// @param more whether another fragment follows
   void sendPart(Watcher watcher, long revision, List<Event> events, boolean more) {
     watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, more));
-    watcher.markBusy();
+    watcher.markEventsSent();
     sentEvents.add(events.size());
     if (more) {
       watcher.stream().reserve(watcher);

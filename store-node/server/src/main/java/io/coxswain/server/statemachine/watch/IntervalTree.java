@@ -68,7 +68,7 @@ final class IntervalTree<V> {
     } else {
       node.right = add(node.right, interval, value);
     }
-    return balanced(node);
+    return rebalance(node);
   }
 
   private @Nullable Node<V> remove(@Nullable Node<V> node, KeyRange interval, V value) {
@@ -82,12 +82,12 @@ final class IntervalTree<V> {
       node.right = remove(node.right, interval, value);
     } else {
       node.values.remove(value);
-      return node.values.isEmpty() ? withoutRoot(node) : node;
+      return node.values.isEmpty() ? removeRoot(node) : node;
     }
-    return balanced(node);
+    return rebalance(node);
   }
 
-  private @Nullable Node<V> withoutRoot(Node<V> node) {
+  private @Nullable Node<V> removeRoot(Node<V> node) {
     Node<V> left = node.left;
     Node<V> right = node.right;
     if (left == null || right == null) {
@@ -97,54 +97,54 @@ final class IntervalTree<V> {
     while (successor.left != null) {
       successor = successor.left;
     }
-    successor.right = withoutLeftmost(right);
+    successor.right = removeLeftmost(right);
     successor.left = left;
-    return balanced(successor);
+    return rebalance(successor);
   }
 
-  private @Nullable Node<V> withoutLeftmost(Node<V> node) {
+  private @Nullable Node<V> removeLeftmost(Node<V> node) {
     if (node.left == null) {
       return node.right;
     }
-    node.left = withoutLeftmost(node.left);
-    return balanced(node);
+    node.left = removeLeftmost(node.left);
+    return rebalance(node);
   }
 
-  private Node<V> balanced(Node<V> node) {
+  private Node<V> rebalance(Node<V> node) {
     int balance = height(node.left) - height(node.right);
     if (balance > 1) {
       Node<V> left = requireNonNull(node.left);
       if (height(left.left) < height(left.right)) {
-        node.left = rotatedLeft(left);
+        node.left = rotateLeft(left);
       }
-      return rotatedRight(node);
+      return rotateRight(node);
     }
     if (balance < -1) {
       Node<V> right = requireNonNull(node.right);
       if (height(right.right) < height(right.left)) {
-        node.right = rotatedRight(right);
+        node.right = rotateRight(right);
       }
-      return rotatedLeft(node);
+      return rotateLeft(node);
     }
-    node.refresh();
+    node.updateHeightAndEnd();
     return node;
   }
 
-  private Node<V> rotatedRight(Node<V> node) {
+  private Node<V> rotateRight(Node<V> node) {
     Node<V> top = requireNonNull(node.left);
     node.left = top.right;
     top.right = node;
-    node.refresh();
-    top.refresh();
+    node.updateHeightAndEnd();
+    top.updateHeightAndEnd();
     return top;
   }
 
-  private Node<V> rotatedLeft(Node<V> node) {
+  private Node<V> rotateLeft(Node<V> node) {
     Node<V> top = requireNonNull(node.right);
     node.right = top.left;
     top.left = node;
-    node.refresh();
-    top.refresh();
+    node.updateHeightAndEnd();
+    top.updateHeightAndEnd();
     return top;
   }
 
@@ -185,7 +185,7 @@ final class IntervalTree<V> {
       values.add(value);
     }
 
-    void refresh() {
+    void updateHeightAndEnd() {
       height = 1 + Math.max(IntervalTree.height(left), IntervalTree.height(right));
       furthestEnd = interval.to();
       extendFurthestEnd(left);

@@ -59,29 +59,29 @@ final class LargeRevisions {
     WatcherGroup interests = new WatcherGroup();
     watchers.forEach(interests::add);
     Map<Watcher, Part> parts = new HashMap<>();
-    try (ChangeCursor cursor = past.from(revision)) {
+    try (ChangeCursor cursor = past.openCursor(revision)) {
       while (cursor.next() && cursor.change().revision().main() == revision) {
         Change change = cursor.change();
         long position = change.revision().sub();
         Part one = new Part(position, position, SharedRevision.bytesOf(change));
-        interests.forEachInterestedIn(
+        interests.forEachWatcherOf(
             change.keyValue().getKey(),
             watcher -> {
               if (watcher.passesFilters(change.isDelete())) {
-                parts.merge(watcher, one, LargeRevisions::join);
+                parts.merge(watcher, one, LargeRevisions::mergeParts);
               }
             });
       }
     }
     for (Watcher watcher : watchers) {
-      watcher.setUnsent(parts.get(watcher));
-      if (watcher.unsent() == null) {
+      watcher.setUnsentPart(parts.get(watcher));
+      if (watcher.unsentPart() == null) {
         table.advance(watcher, revision + 1, current);
       }
     }
   }
 
-  private static Part join(Part earlier, Part later) {
+  private static Part mergeParts(Part earlier, Part later) {
     return new Part(earlier.first(), later.last(), earlier.bytes() + later.bytes());
   }
 
@@ -89,30 +89,30 @@ final class LargeRevisions {
   void sendNext(Watcher watcher, long current) {
     long revision = watcher.state().next();
     if (!delivery.canSendTo(watcher)) {
-      table.move(watcher, new WatcherState.Blocked(revision));
+      table.changeState(watcher, new WatcherState.Blocked(revision));
       return;
     }
-    Part part = Objects.requireNonNull(watcher.unsent());
+    Part part = Objects.requireNonNull(watcher.unsentPart());
     if (isLarge(part.bytes()) && !watcher.spec().fragment() && !watcher.stream().joinsFragments()) {
       table.remove(watcher);
       watcher.stream()
           .send(
               new WatchOutlet.Notice.Cancelled(
-                  watcher.id(), current, revision + 1, tooLarge(revision)));
+                  watcher.id(), current, revision + 1, tooLargeMessage(revision)));
       return;
     }
     boolean whole = !watcher.spec().fragment() && !isLarge(part.bytes());
     long bytesLeft = whole ? Long.MAX_VALUE : fragmentBytesMax;
     List<Event> events = new ArrayList<>();
     long previousBytes = 0;
-    Part rest = null;
-    try (ChangeCursor cursor = past.from(revision)) {
+    Part remaining = null;
+    try (ChangeCursor cursor = past.openCursor(revision)) {
       for (boolean more = cursor.skipTo(revision, part.first());
-          more && isIn(cursor.change(), revision, part);
+          more && isInPart(cursor.change(), revision, part);
           more = cursor.next()) {
         Change change = cursor.change();
         if (!watcher.passesFilters(change.isDelete())
-            || !watcher.interval().contains(change.keyValue().getKey())) {
+            || !watcher.keyRange().contains(change.keyValue().getKey())) {
           continue;
         }
         Event event =
@@ -121,24 +121,24 @@ final class LargeRevisions {
         previousBytes += event.getPrevKv().getSerializedSize();
         bytesLeft -= event.getSerializedSize() + SharedRevision.OVERHEAD_BYTES;
         if (bytesLeft < 0 && !events.isEmpty()) {
-          rest = new Part(change.revision().sub(), part.last(), part.bytes());
+          remaining = new Part(change.revision().sub(), part.last(), part.bytes());
           break;
         }
         events.add(event);
       }
     }
-    watcher.setUnsent(rest);
-    delivery.sendPart(watcher, revision, events, rest != null);
-    if (rest == null) {
+    watcher.setUnsentPart(remaining);
+    delivery.sendPart(watcher, revision, events, remaining != null);
+    if (remaining == null) {
       table.advance(watcher, revision + 1, current);
     }
   }
 
-  private static boolean isIn(Change change, long revision, Part part) {
+  private static boolean isInPart(Change change, long revision, Part part) {
     return change.revision().main() == revision && change.revision().sub() <= part.last();
   }
 
-  private static String tooLarge(long revision) {
+  private static String tooLargeMessage(long revision) {
     return ("the events of revision %d are too large for one response; read the keys again, or"
             + " create the watch with fragment set and join the fragments")
         .formatted(revision);

@@ -115,7 +115,7 @@ final class OpenStream implements WatchStream {
   }
 
   private void submit(WatchCommand command) {
-    FairPool.Reservation reservation = commands.open(holder, outlet::abort);
+    FairPool.Reservation reservation = commands.newReservation(holder, outlet::abort);
     if (waiting.incrementAndGet() > PENDING_COMMANDS_MAX
         || !reservation.tryResize((long) COMMAND_BYTES + command.bytes())) {
       waiting.decrementAndGet();
@@ -194,7 +194,7 @@ final class OpenStream implements WatchStream {
   }
 
   void visitWatchers(WatchHub.Visitor visitor) {
-    String client = outlet.client();
+    String client = outlet.clientAddress();
     for (Watcher watcher : watchers.values()) {
       visitor.visitWatcher(
           client, watcher.spec().key(), !(watcher.state() instanceof WatcherState.Synced));
@@ -233,18 +233,18 @@ final class OpenStream implements WatchStream {
     return watchers;
   }
 
-  Set<Watcher> blocked() {
+  Set<Watcher> blockedWatchers() {
     return blocked;
   }
 
-  List<Watcher> takeBlocked() {
+  List<Watcher> drainBlockedWatchers() {
     List<Watcher> taken = new ArrayList<>(blocked);
     blocked = new LinkedHashSet<>();
     return taken;
   }
 
   /// Returns the next unused watch ID. As in etcd, IDs count up from 0.
-  long chooseId() {
+  long allocateWatchId() {
     while (watchers.containsKey(nextId)) {
       nextId++;
     }

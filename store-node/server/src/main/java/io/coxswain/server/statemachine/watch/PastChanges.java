@@ -10,5 +10,5 @@ public interface PastChanges {
   /// Returns all changes from `revision` on, in order.
   ///
   /// @throws KvReads.RevisionCompacted if `revision` is below the compacted revision
-  ChangeCursor from(long revision);
+  ChangeCursor openCursor(long revision);
 }

@@ -48,7 +48,7 @@ final class ProgressNotices {
     requested.add(stream);
   }
 
-  void forget(OpenStream stream) {
+  void removeStream(OpenStream stream) {
     requested.remove(stream);
     scheduled.remove(stream);
   }
@@ -86,7 +86,7 @@ final class ProgressNotices {
       List<Watcher> wanting =
           stream.watchers().values().stream().filter(one -> one.spec().progressNotify()).toList();
       for (Watcher watcher : wanting) {
-        boolean idle = !watcher.getAndClearBusy();
+        boolean idle = !watcher.getAndClearEventsSent();
         if (idle && isSyncedAt(watcher, current) && stream.isReady()) {
           stream.send(new WatchOutlet.Notice.Progress(watcher.id(), current));
         }
@@ -100,7 +100,7 @@ final class ProgressNotices {
   /// Sends each watcher of a closing stream a progress notification with the revision up to which
   /// it has all events. A watcher that has not reached its start revision is skipped, because its
   /// client would resume before that revision.
-  static void sendLast(OpenStream stream, long current) {
+  static void sendFinalProgress(OpenStream stream, long current) {
     for (Watcher watcher : stream.watchers().values()) {
       long sent = watcher.state().next() - 1;
       long through =

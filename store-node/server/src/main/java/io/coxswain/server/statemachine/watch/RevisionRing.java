@@ -13,7 +13,7 @@ final class RevisionRing {
 
   private final long bytesMax;
 
-  /// Holds the revisions `first` to `last` without gaps. Revision r is at index r modulo the
+  /// Holds the revisions `firstRevision` to `lastRevision` without gaps. Revision r is at index r modulo the
   /// length, which is a power of two. This field and those below are guarded by `this`.
   private @Nullable SharedRevision[] slots = new SharedRevision[INITIAL_SLOTS];
 
@@ -44,7 +44,7 @@ final class RevisionRing {
     slots[slotOf(last)] = shared;
     bytes += shared.bytes();
     while (bytes > bytesMax && first < last) {
-      bytes -= at(first).bytes();
+      bytes -= revisionAt(first).bytes();
       slots[slotOf(first)] = null;
       first++;
     }
@@ -64,12 +64,12 @@ final class RevisionRing {
   }
 
   /// Returns the latest revision.
-  synchronized long last() {
+  synchronized long lastRevision() {
     return last;
   }
 
-  /// The oldest revision that can be read; `last() + 1` if none.
-  synchronized long first() {
+  /// The oldest revision that can be read; `lastRevision() + 1` if none.
+  synchronized long firstRevision() {
     return first;
   }
 
@@ -82,7 +82,7 @@ final class RevisionRing {
     }
     long left = bytesWanted;
     for (long revision = from; revision <= last && left > 0; revision++) {
-      SharedRevision next = at(revision);
+      SharedRevision next = revisionAt(revision);
       found.add(next);
       left -= next.bytes();
     }
@@ -92,12 +92,12 @@ final class RevisionRing {
   private void grow() {
     @Nullable SharedRevision[] larger = new SharedRevision[slots.length * 2];
     for (long revision = first; revision <= last; revision++) {
-      larger[(int) (revision & (larger.length - 1))] = at(revision);
+      larger[(int) (revision & (larger.length - 1))] = revisionAt(revision);
     }
     slots = larger;
   }
 
-  private SharedRevision at(long revision) {
+  private SharedRevision revisionAt(long revision) {
     return requireNonNull(slots[slotOf(revision)]);
   }
 

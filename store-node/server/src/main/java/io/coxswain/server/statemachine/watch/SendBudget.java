@@ -55,7 +55,7 @@ final class SendBudget {
     this.clock = clock;
   }
 
-  /// Whether a stream may be sent events. If not, it is queued for [#admit()].
+  /// Whether a stream may be sent events. If not, it is queued for [#admitWaitingStreams()].
   boolean tryAdmitEvents(OpenStream stream) {
     return admitOrQueue(stream, EVENTS_WITH_BACKLOG, EVENTS);
   }
@@ -66,7 +66,7 @@ final class SendBudget {
   }
 
   /// Dequeues the waiting streams for which there is memory, round-robin by holder.
-  List<OpenStream> admit() {
+  List<OpenStream> admitWaitingStreams() {
     List<OpenStream> admitted = new ArrayList<>();
     long freeBytes = freeBytesBelow(EVENTS_WITH_BACKLOG);
     for (OpenStream next = waiting.peek(); freeBytes > 0 && next != null; next = waiting.peek()) {
@@ -85,7 +85,7 @@ final class SendBudget {
     return admitted;
   }
 
-  void forget(OpenStream stream) {
+  void removeStream(OpenStream stream) {
     waiting.remove(stream.holder(), stream);
   }
 

@@ -11,11 +11,11 @@ public interface WatchHub {
   /// Visits every watcher on the watch lane. The caller must limit the number of pending visits.
   ///
   /// @return a future that completes after the last watcher
-  CompletableFuture<Void> visit(Visitor visitor);
+  CompletableFuture<Void> visitWatchers(Visitor visitor);
 
   /// A callback that receives each watcher once.
   interface Visitor {
-    /// @param client the address from [WatchOutlet#client()]
+    /// @param client the address from [WatchOutlet#clientAddress()]
     /// @param behind whether the watcher is catching up or waiting for its client to read
     void visitWatcher(String client, ByteString key, boolean behind);
   }

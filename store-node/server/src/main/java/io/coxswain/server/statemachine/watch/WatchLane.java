@@ -96,7 +96,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private volatile Counts counts = new Counts(0, 0, 0);
 
   /// The revision up to which synced watchers have been served.
-  private long current;
+  private long deliveredRevision;
 
   /// The time to retry the catch-up that pacing has delayed; `Long.MAX_VALUE` if there is none.
   private long retryNanos = Long.MAX_VALUE;
@@ -114,8 +114,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.clock = clock;
     this.mailbox = mailbox;
     this.reads = reads;
-    this.current = reads.currentRevision();
-    this.ring = new RevisionRing(settings.ringBytesMax(), current);
+    this.deliveredRevision = reads.currentRevision();
+    this.ring = new RevisionRing(settings.ringBytesMax(), deliveredRevision);
     this.memory = memory;
     this.commands = new FairPool(() -> memory.bytesMax(Share.REQUESTS) / 3);
     this.table = new WatcherTable(memory, pacing);
@@ -136,7 +136,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   }
 
   @Override
-  public CompletableFuture<Void> visit(Visitor visitor) {
+  public CompletableFuture<Void> visitWatchers(Visitor visitor) {
     return CompletableFuture.runAsync(
         () -> streams.forEach(stream -> stream.visitWatchers(visitor)),
         visit -> {
@@ -179,28 +179,28 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   @Override
   public void on(Wake event) {
     woken.set(false);
-    boolean more = serveLive();
+    boolean more = deliverToSyncedWatchers();
     more |= processStreams();
-    more |= catchUp.step(current);
-    progress.sendRequested(current);
-    budget.admit().forEach(OpenStream::onReady);
+    more |= catchUp.step(deliveredRevision);
+    progress.sendRequested(deliveredRevision);
+    budget.admitWaitingStreams().forEach(OpenStream::onReady);
     for (Runnable visit = visits.poll(); visit != null; visit = visits.poll()) {
       visit.run();
     }
-    counts = new Counts(streams.size(), table.watcherCount(), table.synced().size());
+    counts = new Counts(streams.size(), table.watcherCount(), table.syncedWatchers().size());
     retryNanos =
         more || table.hasNoBacklog() ? Long.MAX_VALUE : clock.nanoTime() + Pacing.RETRY_NANOS;
-    if (more || current < ring.last()) {
+    if (more || deliveredRevision < ring.lastRevision()) {
       wake();
     }
   }
 
   @Override
   public long nextDeadlineNanos() {
-    return earlier(retryNanos, earlier(progress.nextDueNanos(), budget.nextDueNanos()));
+    return earlierDeadline(retryNanos, earlierDeadline(progress.nextDueNanos(), budget.nextDueNanos()));
   }
 
-  private static long earlier(long one, long other) {
+  private static long earlierDeadline(long one, long other) {
     return one == Long.MAX_VALUE || (other != Long.MAX_VALUE && other - one < 0) ? other : one;
   }
 
@@ -210,9 +210,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       retryNanos = Long.MAX_VALUE;
       wake();
     }
-    progress.sendDue(current);
+    progress.sendDue(deliveredRevision);
     budget.abortStalledStreams();
-    budget.admit().forEach(OpenStream::onReady);
+    budget.admitWaitingStreams().forEach(OpenStream::onReady);
   }
 
   private void schedule(OpenStream stream) {
@@ -227,18 +227,18 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
   }
 
-  private boolean serveLive() {
-    if (current + 1 < ring.first()) {
-      table.markAllCatchingUp(streams, current + 1);
-      current = ring.last();
+  private boolean deliverToSyncedWatchers() {
+    if (deliveredRevision + 1 < ring.firstRevision()) {
+      table.markAllCatchingUp(streams, deliveredRevision + 1);
+      deliveredRevision = ring.lastRevision();
       return false;
     }
     Multiset<Holder> responses = HashMultiset.create();
-    for (SharedRevision revision : ring.read(current + 1, LIVE_BYTES_PER_TURN)) {
+    for (SharedRevision revision : ring.read(deliveredRevision + 1, LIVE_BYTES_PER_TURN)) {
       deliver(revision, responses);
-      current = revision.revision();
+      deliveredRevision = revision.revision();
     }
-    return current < ring.last();
+    return deliveredRevision < ring.lastRevision();
   }
 
   private void deliver(SharedRevision revision, Multiset<Holder> responses) {
@@ -246,22 +246,22 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     for (int i = 0; i < revision.size(); i++) {
       int position = i;
       table
-          .synced()
-          .forEachInterestedIn(
+          .syncedWatchers()
+          .forEachWatcherOf(
               revision.keyAt(i),
               watcher -> {
-                if (watcher.collect(revision, position)) {
+                if (watcher.collectEvent(revision, position)) {
                   interested.add(watcher);
                 }
               });
     }
-    boolean shared = table.isShared();
+    boolean shared = table.hasMultipleUsers();
     for (Watcher watcher : interested) {
       Holder holder = watcher.stream().holder();
       if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
           || pacing.mustWait(holder, Work.WATCH)) {
         watcher.dropPending();
-        table.move(watcher, new WatcherState.CatchingUp(revision.revision()));
+        table.changeState(watcher, new WatcherState.CatchingUp(revision.revision()));
       } else {
         delivery.flush(watcher, revision.revision());
         pacing.charge(holder, Work.WATCH, RESPONSE_NANOS);
@@ -288,8 +288,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       while (stream.pollCommand().isPresent()) {
         // Discard the pending commands, which releases their memory.
       }
-      progress.forget(stream);
-      budget.forget(stream);
+      progress.removeStream(stream);
+      budget.removeStream(stream);
       streams.remove(stream);
       return;
     }
@@ -313,12 +313,12 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private void execute(OpenStream stream, WatchCommand command) {
     switch (command) {
       case WatchCommand.Create(long watchId, WatchStream.WatchSpec spec) ->
-          create(stream, watchId, spec);
-      case WatchCommand.Cancel(long watchId) -> cancel(stream, watchId, "");
+          createWatcher(stream, watchId, spec);
+      case WatchCommand.Cancel(long watchId) -> cancelWatcher(stream, watchId, "");
       case WatchCommand.Progress _ -> progress.request(stream);
       case WatchCommand.Finish(boolean onlyIfSynced, var closed) -> {
         if (!onlyIfSynced || stream.isSynced()) {
-          ProgressNotices.sendLast(stream, current);
+          ProgressNotices.sendFinalProgress(stream, deliveredRevision);
           stream.close();
           // Remove the watchers at once, so that no event follows the final notification.
           processStream(stream);
@@ -328,27 +328,27 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
   }
 
-  private void create(OpenStream stream, long wantedId, WatchStream.WatchSpec spec) {
-    long now = ring.last();
+  private void createWatcher(OpenStream stream, long wantedId, WatchStream.WatchSpec spec) {
+    long now = ring.lastRevision();
     if (KeyRange.of(spec.key(), spec.rangeEnd()).isEmpty()) {
-      refuse(stream, now, "mvcc: watcher range is empty");
+      rejectCreate(stream, now, "mvcc: watcher range is empty");
     } else if (wantedId != 0 && stream.watchers().containsKey(wantedId)) {
-      refuse(stream, now, "mvcc: duplicate watch ID provided on the WatchStream");
+      rejectCreate(stream, now, "mvcc: duplicate watch ID provided on the WatchStream");
     } else {
       addWatcher(stream, wantedId, spec, now);
     }
   }
 
   private void addWatcher(OpenStream stream, long wantedId, WatchStream.WatchSpec spec, long now) {
-    long id = wantedId == 0 ? stream.chooseId() : wantedId;
+    long id = wantedId == 0 ? stream.allocateWatchId() : wantedId;
     long next = spec.startRevision() > 0 ? spec.startRevision() : now + 1;
     WatcherState state =
-        next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next);
+        next > deliveredRevision ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next);
     Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state);
     Optional<String> rejection =
-        table.tryAdd(watcher, () -> cancel(stream, id, WireError.TOO_MANY_REQUESTS.text()));
+        table.tryAdd(watcher, () -> cancelWatcher(stream, id, WireError.TOO_MANY_REQUESTS.text()));
     if (rejection.isPresent()) {
-      refuse(stream, now, rejection.get());
+      rejectCreate(stream, now, rejection.get());
       return;
     }
     progress.onWatcherAdded(watcher);
@@ -358,17 +358,17 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
   }
 
-  private static void refuse(OpenStream stream, long revision, String reason) {
+  private static void rejectCreate(OpenStream stream, long revision, String reason) {
     stream.send(
         new WatchOutlet.Notice.Cancelled(
             WatchOutlet.Notice.Cancelled.REFUSED, revision, 0, reason));
   }
 
-  private void cancel(OpenStream stream, long watchId, String reason) {
+  private void cancelWatcher(OpenStream stream, long watchId, String reason) {
     Watcher watcher = stream.watchers().get(watchId);
     if (watcher != null) {
       table.remove(watcher);
-      stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.last(), 0, reason));
+      stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.lastRevision(), 0, reason));
     }
   }
 }

@@ -38,7 +38,7 @@ public interface WatchOutlet {
   void abort();
 
   /// Returns the client's address for display, or the empty string if it has none.
-  default String client() {
+  default String clientAddress() {
     return "";
   }
 

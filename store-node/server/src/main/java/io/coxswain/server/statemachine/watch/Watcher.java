@@ -15,7 +15,7 @@ final class Watcher {
   private final long number;
   private final OpenStream stream;
   private final WatchStream.WatchSpec spec;
-  private final KeyRange interval;
+  private final KeyRange keyRange;
   private WatcherState state;
 
   /// The events collected in this step and not yet sent. Empty between steps.
@@ -27,7 +27,7 @@ final class Watcher {
   private LargeRevisions.@Nullable Part unsent;
 
   /// Whether events were sent since the last periodic progress notice.
-  private boolean busy;
+  private boolean eventsSent;
 
   /// @param number identifies the watcher across all streams, and is never reused
   Watcher(long id, long number, OpenStream stream, WatchStream.WatchSpec spec, WatcherState state) {
@@ -35,7 +35,7 @@ final class Watcher {
     this.number = number;
     this.stream = stream;
     this.spec = spec;
-    this.interval = KeyRange.of(spec.key(), spec.rangeEnd());
+    this.keyRange = KeyRange.of(spec.key(), spec.rangeEnd());
     this.state = state;
   }
 
@@ -56,12 +56,12 @@ final class Watcher {
   }
 
   /// Returns the approximate memory size.
-  long bytes() {
+  long memoryBytes() {
     return (long) OVERHEAD_BYTES + spec.key().size() + spec.rangeEnd().size();
   }
 
-  KeyRange interval() {
-    return interval;
+  KeyRange keyRange() {
+    return keyRange;
   }
 
   WatcherState state() {
@@ -77,23 +77,23 @@ final class Watcher {
     return delete ? !spec.noDelete() : !spec.noPut();
   }
 
-  LargeRevisions.@Nullable Part unsent() {
+  LargeRevisions.@Nullable Part unsentPart() {
     return unsent;
   }
 
-  void setUnsent(LargeRevisions.@Nullable Part part) {
+  void setUnsentPart(LargeRevisions.@Nullable Part part) {
     unsent = part;
   }
 
   /// Records that events were sent, which suppresses the next periodic progress notification.
-  void markBusy() {
-    busy = true;
+  void markEventsSent() {
+    eventsSent = true;
   }
 
   /// Adds an event to the pending events, unless it is filtered out or was already sent.
   ///
   /// @return whether it became the first pending event
-  boolean collect(SharedRevision revision, int position) {
+  boolean collectEvent(SharedRevision revision, int position) {
     boolean wanted = passesFilters(revision.isDeleteAt(position));
     if (!wanted || revision.revision() < state.next()) {
       return false;
@@ -115,10 +115,10 @@ final class Watcher {
   }
 
   /// Returns and clears the pending events, and records that events were sent.
-  List<Event> takePending() {
+  List<Event> drainPendingEvents() {
     List<Event> taken = pending;
     pending = new ArrayList<>();
-    busy = true;
+    eventsSent = true;
     return taken;
   }
 
@@ -127,9 +127,9 @@ final class Watcher {
   }
 
   /// Returns whether events were sent since the last call.
-  boolean getAndClearBusy() {
-    boolean was = busy;
-    busy = false;
+  boolean getAndClearEventsSent() {
+    boolean was = eventsSent;
+    eventsSent = false;
     return was;
   }
 }

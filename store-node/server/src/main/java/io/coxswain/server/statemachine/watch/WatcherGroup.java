@@ -16,7 +16,7 @@ final class WatcherGroup {
   private int size;
 
   void add(Watcher watcher) {
-    KeyRange interval = watcher.interval();
+    KeyRange interval = watcher.keyRange();
     if (interval.isSingleKey()) {
       singleKeys.computeIfAbsent(interval.from(), _ -> new LinkedHashSet<>()).add(watcher);
     } else {
@@ -27,7 +27,7 @@ final class WatcherGroup {
 
   /// Removes a watcher, which must be in this group.
   void remove(Watcher watcher) {
-    KeyRange interval = watcher.interval();
+    KeyRange interval = watcher.keyRange();
     if (interval.isSingleKey()) {
       singleKeys.computeIfPresent(
           interval.from(),
@@ -41,7 +41,7 @@ final class WatcherGroup {
     size--;
   }
 
-  void forEachInterestedIn(ByteString key, Consumer<Watcher> action) {
+  void forEachWatcherOf(ByteString key, Consumer<Watcher> action) {
     Set<Watcher> exact = singleKeys.get(key);
     if (exact != null) {
       exact.forEach(action);

@@ -49,7 +49,7 @@ final class WatcherTable {
   }
 
   /// Returns the watchers that receive live events.
-  WatcherGroup synced() {
+  WatcherGroup syncedWatchers() {
     return synced;
   }
 
@@ -82,7 +82,7 @@ final class WatcherTable {
   }
 
   /// Whether several users have watchers. The lane then works in short steps, which are less efficient.
-  boolean isShared() {
+  boolean hasMultipleUsers() {
     return users.elementSet().size() > 1;
   }
 
@@ -99,8 +99,8 @@ final class WatcherTable {
     if (!account.tryOpenWatcher()) {
       return Optional.of(TENANT_LIMIT);
     }
-    FairPool.Reservation reservation = pool.open(watcher.stream().holder(), evict);
-    if (!reservation.tryResize(watcher.bytes())) {
+    FairPool.Reservation reservation = pool.newReservation(watcher.stream().holder(), evict);
+    if (!reservation.tryResize(watcher.memoryBytes())) {
       account.closeWatcher();
       return Optional.of(WireError.TOO_MANY_REQUESTS.text());
     }
@@ -108,7 +108,7 @@ final class WatcherTable {
     if (watcher.stream().holder().isUser()) {
       users.add(watcher.stream().holder());
     }
-    memory.reserve(Share.WATCHES, watcher.bytes());
+    memory.reserve(Share.WATCHES, watcher.memoryBytes());
     watcher.stream().watchers().put(watcher.id(), watcher);
     addToIndex(watcher);
     return Optional.empty();
@@ -118,13 +118,13 @@ final class WatcherTable {
     Objects.requireNonNull(reservations.remove(watcher)).release();
     watcher.stream().account().closeWatcher();
     users.remove(watcher.stream().holder());
-    memory.release(Share.WATCHES, watcher.bytes());
+    memory.release(Share.WATCHES, watcher.memoryBytes());
     watcher.stream().watchers().remove(watcher.id());
     watcher.stream().release(watcher);
     removeFromIndex(watcher);
   }
 
-  void move(Watcher watcher, WatcherState state) {
+  void changeState(Watcher watcher, WatcherState state) {
     removeFromIndex(watcher);
     watcher.setState(state);
     addToIndex(watcher);
@@ -135,14 +135,14 @@ final class WatcherTable {
   ///
   /// @param current the revision up to which live watchers have been served
   void advance(Watcher watcher, long next, long current) {
-    move(
+    changeState(
         watcher,
         next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next));
   }
 
   /// Lets the stream's blocked watchers catch up, because its outlet is ready again.
   void unblock(OpenStream stream) {
-    for (Watcher watcher : stream.takeBlocked()) {
+    for (Watcher watcher : stream.drainBlockedWatchers()) {
       watcher.setState(new WatcherState.CatchingUp(watcher.state().next()));
       addToIndex(watcher);
     }
@@ -153,7 +153,7 @@ final class WatcherTable {
     for (OpenStream stream : streams) {
       for (Watcher watcher : stream.watchers().values()) {
         if (watcher.state() instanceof WatcherState.Synced(long from)) {
-          move(watcher, new WatcherState.CatchingUp(Math.max(from, next)));
+          changeState(watcher, new WatcherState.CatchingUp(Math.max(from, next)));
         }
       }
     }
@@ -164,7 +164,7 @@ final class WatcherTable {
       case WatcherState.Synced _ -> synced.add(watcher);
       case WatcherState.CatchingUp(long next) ->
           catchingUp.computeIfAbsent(backlogKeyOf(watcher), _ -> new Backlog()).add(next, watcher);
-      case WatcherState.Blocked _ -> watcher.stream().blocked().add(watcher);
+      case WatcherState.Blocked _ -> watcher.stream().blockedWatchers().add(watcher);
     }
   }
 
@@ -178,7 +178,7 @@ final class WatcherTable {
                 backlog.remove(next, watcher);
                 return backlog.isEmpty() ? null : backlog;
               });
-      case WatcherState.Blocked _ -> watcher.stream().blocked().remove(watcher);
+      case WatcherState.Blocked _ -> watcher.stream().blockedWatchers().remove(watcher);
     }
   }
 }

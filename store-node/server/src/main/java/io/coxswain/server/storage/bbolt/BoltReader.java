@@ -138,7 +138,7 @@ public final class BoltReader {
 
   /// Reads exactly `bytes` bytes into a little-endian buffer.
   public static ByteBuffer read(Disk.File file, long offset, int bytes) throws IOException {
-    ByteBuffer buffer = Page.buffer(bytes);
+    ByteBuffer buffer = Page.allocateBuffer(bytes);
     while (buffer.position() < bytes) {
       // Limit each read, because the JDK allocates a direct buffer of the same size.
       buffer.limit(Math.min(bytes, buffer.position() + PAGE_BYTES_MAX));

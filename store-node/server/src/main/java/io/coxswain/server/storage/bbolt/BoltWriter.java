@@ -33,7 +33,7 @@ public final class BoltWriter {
 
   /// Ends the current bucket and names it. Names must be in ascending byte order.
   public void endBucket(String name) {
-    buckets.add(BucketEntry.of(name, reference(leaves.finish(), Page.BUCKET_BYTES)));
+    buckets.add(BucketEntry.of(name, encodePageReference(leaves.finish(), Page.BUCKET_BYTES)));
     leaves = new Level(Page.Kind.LEAF);
   }
 
@@ -43,8 +43,8 @@ public final class BoltWriter {
     return new MetaPage(Page.BYTES, root, nextPage, TRANSACTION);
   }
 
-  private static ByteString reference(long page, int bytes) {
-    return ByteString.copyFrom(Page.buffer(bytes).putLong(0, page));
+  private static ByteString encodePageReference(long page, int bytes) {
+    return ByteString.copyFrom(Page.allocateBuffer(bytes).putLong(0, page));
   }
 
   /// Builds the current page of one level of the B+ tree.
@@ -59,7 +59,7 @@ public final class BoltWriter {
     }
 
     void add(BucketEntry entry) {
-      int free = pages() * Page.BYTES - bytes;
+      int free = pageCount() * Page.BYTES - bytes;
       boolean full = kind.bytesOf(entry) > free && free <= bytes / PADDING_DIVISOR;
       if (full && kind != Page.Kind.BRANCH) {
         flushToParent();
@@ -80,7 +80,7 @@ public final class BoltWriter {
 
     /// Writes the open pages of this level and those above, and returns the root's page number.
     long finish() {
-      return parent == null ? write() : flushToParent().finish();
+      return parent == null ? writePage() : flushToParent().finish();
     }
 
     private Level flushToParent() {
@@ -88,12 +88,12 @@ public final class BoltWriter {
         parent = new Level(Page.Kind.BRANCH);
       }
       ByteString first = entries.getFirst().key();
-      parent.add(new BucketEntry(first, reference(write(), Long.BYTES)));
+      parent.add(new BucketEntry(first, encodePageReference(writePage(), Long.BYTES)));
       return parent;
     }
 
-    private long write() {
-      Page page = new Page(nextPage, kind, entries, pages());
+    private long writePage() {
+      Page page = new Page(nextPage, kind, entries, pageCount());
       nextPage += page.pages();
       entries = new ArrayList<>();
       bytes = Page.HEADER_BYTES;
@@ -101,7 +101,7 @@ public final class BoltWriter {
       return page.number();
     }
 
-    private int pages() {
+    private int pageCount() {
       return Math.ceilDiv(bytes, Page.BYTES);
     }
   }

@@ -36,7 +36,7 @@ public record MetaPage(int pageBytes, long root, long pages, long transaction) {
   }
 
   private ByteString encode(int number) {
-    ByteBuffer page = Page.buffer(pageBytes);
+    ByteBuffer page = Page.allocateBuffer(pageBytes);
     page.putLong(number).putShort(Page.TYPE_META).position(Page.HEADER_BYTES);
     page.putInt(MAGIC).putInt(VERSION).putInt(pageBytes).putInt(0);
     page.putLong(root).putLong(0).putLong(NO_FREELIST).putLong(pages).putLong(transaction - number);

@@ -49,7 +49,7 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
     }
   }
 
-  static ByteBuffer buffer(int bytes) {
+  static ByteBuffer allocateBuffer(int bytes) {
     return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
@@ -60,7 +60,7 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
             .mapToInt(entry -> entry.value().size())
             .filter(bytes -> bytes >= SHARED_BYTES_MIN)
             .sum();
-    ByteBuffer page = buffer(pages * BYTES - shared);
+    ByteBuffer page = allocateBuffer(pages * BYTES - shared);
     List<ByteString> chunks = new ArrayList<>();
     int cut = 0;
     int skipped = 0;

@@ -57,14 +57,14 @@ public final class Change {
   }
 
   /// Returns the key's previous lease; 0 if it had none or the change was read from the history.
-  public long leaseBefore() {
+  public long previousLease() {
     return before == null ? 0 : before.lease();
   }
 
   /// Returns the key's previous mod revision; 0 if it had none or the change was read from the
   /// history.
-  public long revisionBefore() {
-    return before == null ? 0 : before.modified().main();
+  public long previousModRevision() {
+    return before == null ? 0 : before.modRevision().main();
   }
 
   /// The bytes of the key and the values that this change retains.
@@ -79,7 +79,7 @@ public final class Change {
 
   /// Returns the previous key-value, or empty if the key did not exist or that revision is
   /// compacted. May read the state store.
-  public Optional<KeyValue> previous() {
+  public Optional<KeyValue> previousKeyValue() {
     return previous.get();
   }
 
@@ -92,7 +92,7 @@ public final class Change {
             .setType(delete ? Event.EventType.DELETE : Event.EventType.PUT)
             .setKv(keyValue);
     if (withPrevious) {
-      previous().ifPresent(event::setPrevKv);
+      previousKeyValue().ifPresent(event::setPrevKv);
     }
     return event.build();
   }

@@ -50,7 +50,7 @@ final class Compaction {
         boolean dropTombstone = at.tombstone() && at.revision().main() < target;
         if (dropTombstone || !record.previous().equals(Revision.NONE)) {
           byte[] key = record.keyValue().getKey().toByteArray();
-          int count = remove(batch, key, record.previous(), dropTombstone ? at : null);
+          int count = deleteRecords(batch, key, record.previous(), dropTombstone ? at : null);
           removed.add(count);
           keyBytes += (long) count * key.length;
         }
@@ -67,7 +67,7 @@ final class Compaction {
   ///
   /// @param tombstone null if there is none to delete
   /// @return the number of deleted records
-  private static int remove(
+  private static int deleteRecords(
       StateStore.Batch batch, byte[] key, Revision replaced, @Nullable HistoryKey tombstone) {
     boolean replaces = !replaced.equals(Revision.NONE);
     if (replaces) {

@@ -81,7 +81,7 @@ final class History {
 
   /// Returns the key-value that a change at revision `main` replaced, as a read at `main - 1`
   /// would. It is empty if that revision is compacted, even if the record is still on disk.
-  Optional<KeyValue> previous(ByteString key, long main, Revision previous) {
+  Optional<KeyValue> previousKeyValue(ByteString key, long main, Revision previous) {
     if (previous.equals(Revision.NONE) || main - 1 < compacted.getAsLong()) {
       return Optional.empty();
     }
@@ -94,7 +94,7 @@ final class History {
     try (StateStore.View view = store.view()) {
       List<KeysAt.Row> rows =
           new KeysAt.OfIndex(view, main).nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
-      return rows.stream().findFirst().map(row -> read(view, row.meta().modified()));
+      return rows.stream().findFirst().map(row -> read(view, row.meta().modRevision()));
     }
   }
 

@@ -54,7 +54,7 @@ final class HistoryCursor implements ChangeCursor {
     for (boolean more = positioned; more; more = cursor.next()) {
       HistoryRecord record = HistoryRecord.decode(cursor.value());
       if (!record.isRevisionMarker()) {
-        change = read(record);
+        change = toChange(record);
         return true;
       }
     }
@@ -75,7 +75,7 @@ final class HistoryCursor implements ChangeCursor {
     view.close();
   }
 
-  private Change read(HistoryRecord record) {
+  private Change toChange(HistoryRecord record) {
     HistoryKey at = HistoryKey.decode(cursor.key());
     long main = at.revision().main();
     KeyValue keyValue = record.keyValue();
@@ -88,6 +88,6 @@ final class HistoryCursor implements ChangeCursor {
     Revision previous = record.previous();
     History source = history;
     return new Change(
-        at.revision(), at.tombstone(), keyValue, () -> source.previous(key, main, previous));
+        at.revision(), at.tombstone(), keyValue, () -> source.previousKeyValue(key, main, previous));
   }
 }

@@ -38,21 +38,21 @@ public final class HistoryExport {
   }
 
   /// Scans the records, excluding those of a partly written transaction. The keys are in etcd's
-  /// format; convert the values with [#message].
-  public StateStore.Cursor records() {
+  /// format; convert the values with [#toEtcdValue].
+  public StateStore.Cursor scanRecords() {
     return view.scanUncached(
         Family.HISTORY, HistoryKey.firstOf(0), Optional.of(HistoryKey.firstOf(revision() + 1)));
   }
 
   /// Converts a history record to the value that etcd stores.
-  public static ByteString message(byte[] record) {
+  public static ByteString toEtcdValue(byte[] record) {
     return HistoryRecord.decode(record).message();
   }
 
-  /// Returns the size of [#message] for the cursor's current record, without copying the record.
-  public static int messageBytes(StateStore.Cursor record) {
+  /// Returns the size of [#toEtcdValue] for the cursor's current record, without copying the record.
+  public static int etcdValueBytes(StateStore.Cursor record) {
     byte[] head = new byte[HEADER_BYTES_MAX];
-    int bytes = record.valueInto(head);
-    return bytes - head.length + message(head).size();
+    int bytes = record.copyValueInto(head);
+    return bytes - head.length + toEtcdValue(head).size();
   }
 }

@@ -58,17 +58,17 @@ final class HistoryRecord {
       @Nullable KeyMeta before,
       KeyMeta meta,
       KeyValue stored) {
-    HistoryKey historyKey = new HistoryKey(meta.modified(), meta.isTombstone());
+    HistoryKey historyKey = new HistoryKey(meta.modRevision(), meta.isTombstone());
     int length = HistoryKey.LENGTH + (meta.isTombstone() ? 1 : 0) + meta.storedBytes();
     long superseded = before == null ? 0 : HistoryKey.LENGTH + before.storedBytes();
     Counters counters =
         countersBefore.plusRecord(length, superseded + (meta.isTombstone() ? length : 0));
-    Revision replaced = before == null ? Revision.NONE : before.modified();
+    Revision replaced = before == null ? Revision.NONE : before.modRevision();
     batch.put(
         Family.HISTORY, historyKey.encode(), encode(replaced, counters.supersededBytes(), stored));
     Varints packed = new Varints(32);
     meta.writeTo(packed);
-    batch.put(Family.KEY_INDEX, IndexKey.encode(key, meta.modified()), packed.toBytes());
+    batch.put(Family.KEY_INDEX, IndexKey.encode(key, meta.modRevision()), packed.toBytes());
     return counters;
   }
 

@@ -19,7 +19,7 @@ final class InKeyOrder implements Iterator<KeyValue> {
   private final Function<Revision, KeyValue> values;
   private final Queue<byte[]> resumeKeys;
   private final ArrayDeque<Row> prefetched = new ArrayDeque<>();
-  private KeyRange rest;
+  private KeyRange remainingRange;
   private long remaining;
 
   /// @param count the number of keys to return, after the query's filters and limit
@@ -35,7 +35,7 @@ final class InKeyOrder implements Iterator<KeyValue> {
     this.keys = keys;
     this.values = values;
     this.remaining = count;
-    this.rest = KeyRange.of(query.key(), query.rangeEnd());
+    this.remainingRange = KeyRange.of(query.key(), query.rangeEnd());
   }
 
   @Override
@@ -56,14 +56,14 @@ final class InKeyOrder implements Iterator<KeyValue> {
   }
 
   private void prefetch() {
-    prefetched.addAll(nextFrom(rest));
+    prefetched.addAll(nextBatch(remainingRange));
     if (prefetched.isEmpty()) {
-      prefetched.addAll(nextFrom(rest.startingAt(resumeKeys.remove())));
+      prefetched.addAll(nextBatch(remainingRange.startingAt(resumeKeys.remove())));
     }
-    rest = rest.after(prefetched.getLast().key());
+    remainingRange = remainingRange.after(prefetched.getLast().key());
   }
 
-  private List<Row> nextFrom(KeyRange span) {
+  private List<Row> nextBatch(KeyRange span) {
     return keys.nextBatch(span, row -> Selection.matches(query.filters(), row.meta()));
   }
 }

@@ -30,7 +30,7 @@ final class IndexKey {
   }
 
   /// Returns the seek target for a key's newest entry at or before a main revision.
-  static byte[] newestAt(byte[] key, long main) {
+  static byte[] seekKeyAt(byte[] key, long main) {
     return encode(key, new Revision(main, Integer.MAX_VALUE));
   }
 

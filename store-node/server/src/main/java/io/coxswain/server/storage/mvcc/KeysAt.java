@@ -164,7 +164,7 @@ sealed interface KeysAt {
         while (positioned) {
           byte[] key = IndexKey.keyOf(cursor.key());
           // The newest entry of the key that is not newer than the revision.
-          positioned = skipTo(cursor, IndexKey.newestAt(key, revision));
+          positioned = skipTo(cursor, IndexKey.seekKeyAt(key, revision));
           boolean found = positioned && IndexKey.belongsTo(cursor.key(), IndexKey.lowerBound(key));
           if (!visitor.visit(key, found ? metaIfLive(cursor.value()) : null)) {
             return false;

@@ -14,11 +14,11 @@ interface KnownCounts {
         }
 
         @Override
-        public void remember(byte[] from, long count) {}
+        public void cacheCount(byte[] from, long count) {}
       };
 
   /// The number of keys from `from` to the end of the range, if it is known.
   OptionalLong find(byte[] from);
 
-  void remember(byte[] from, long count);
+  void cacheCount(byte[] from, long count);
 }

@@ -75,7 +75,7 @@ final class KvHash {
     }
     byte[] key = record.keyValue().getKey().toByteArray();
     KeyMeta latest = published.keys().get(key);
-    if (latest != null && latest.modified().equals(at.revision())) {
+    if (latest != null && latest.modRevision().equals(at.revision())) {
       return true; // still the latest version, so it was current at both revisions
     }
     return isCurrentAt(published.compacted(), key, at.revision())
@@ -86,7 +86,7 @@ final class KvHash {
     return !keysAt(main)
         .visit(
             KeyRange.ofKey(ByteString.copyFrom(key)),
-            row -> !row.meta().modified().equals(modified));
+            row -> !row.meta().modRevision().equals(modified));
   }
 
   private KeysAt keysAt(long main) {

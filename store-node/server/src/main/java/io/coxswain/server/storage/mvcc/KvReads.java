@@ -24,7 +24,7 @@ public interface KvReads {
   /// Computes the cost of a range read. It reads values only if the query sorts by value.
   ///
   /// @throws AnswerTooLarge if the cost exceeds `max`
-  ReadCost cost(RangeQuery query, ReadCost max);
+  ReadCost estimateCost(RangeQuery query, ReadCost max);
 
   /// Passes the key-values of a range to the visitor in key order, until it returns false. The
   /// query's limit, sort order and filters are ignored.

@@ -48,7 +48,7 @@ public interface KvWrites {
   boolean compactStep(StateStore.Batch batch, int recordsMax);
 
   /// Whether [#compactStep] has work.
-  boolean compactionPending();
+  boolean isCompactionPending();
 
   /// Returns the tenants and their usage. [#seal] and [#publish()] store and publish them together
   /// with the keys.

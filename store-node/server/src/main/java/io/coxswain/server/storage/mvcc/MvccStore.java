@@ -89,13 +89,13 @@ public final class MvccStore implements KvReads, KvWrites {
       StateStore store, StoreStats stats, MemoryPlan memory, LeaseRepair leases)
       throws IOException {
     Counters counters = Counters.decode(store.get(Family.META, Counters.key()));
-    UnfinishedTxn.remove(store, counters.revision(), leases);
+    UnfinishedTxn.rollBack(store, counters.revision(), leases);
     IndexBytes index = new IndexBytes(memory);
     long cacheBytes = memory.cacheBytes() / 2;
-    return new MvccStore(store, load(store, index), index, counters, cacheBytes, stats);
+    return new MvccStore(store, loadKeyIndex(store, index), index, counters, cacheBytes, stats);
   }
 
-  private static KeyTreeBuilder load(StateStore store, IndexBytes index) throws IOException {
+  private static KeyTreeBuilder loadKeyIndex(StateStore store, IndexBytes index) throws IOException {
     KeyTreeBuilder builder = new KeyTreeBuilder();
     Milestones progress = Milestones.ofRecords();
     byte[] first = {};
@@ -103,7 +103,7 @@ public final class MvccStore implements KvReads, KvWrites {
         Cursor cursor = view.scanUncached(Family.KEY_INDEX, new byte[0], Optional.empty())) {
       while (cursor.next()) {
         if (progress.advance(1)) {
-          LOG.atInfo().addKeyValue("records", progress.done()).log("still loading the key index");
+          LOG.atInfo().addKeyValue("records", progress.workDone()).log("still loading the key index");
         }
         byte[] entry = cursor.key();
         if (first.length > 0 && IndexKey.belongsTo(entry, first)) {
@@ -151,7 +151,7 @@ public final class MvccStore implements KvReads, KvWrites {
 
   /// Returns the approximate memory used by the index of live keys. Thread-safe.
   public long indexBytes() {
-    return working.index().usedBytes();
+    return working.indexBytes().usedBytes();
   }
 
   /// Returns the size of the key-value cache. Thread-safe.
@@ -201,8 +201,8 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public ReadCost cost(RangeQuery query, ReadCost max) {
-    return read(query, (reader, keys, _) -> reader.cost(query, keys, max));
+  public ReadCost estimateCost(RangeQuery query, ReadCost max) {
+    return read(query, (reader, keys, _) -> reader.estimateCost(query, keys, max));
   }
 
   @Override
@@ -296,7 +296,7 @@ public final class MvccStore implements KvReads, KvWrites {
   ///
   /// @param fromRevision the first revision; the cursor is empty if it is above the current one
   /// @throws RevisionCompacted if it is below the compacted revision
-  public ChangeCursor history(long fromRevision) {
+  public ChangeCursor changesFrom(long fromRevision) {
     Published now = published;
     StateStore.View view = store.view();
     try {
@@ -357,8 +357,8 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public boolean compactionPending() {
-    return working.compactionPending();
+  public boolean isCompactionPending() {
+    return working.isCompactionPending();
   }
 
   @Override

@@ -18,7 +18,7 @@ final class PageCounts {
   private record Rest(long revision, ByteString from, ByteString rangeEnd) {}
 
   /// @param current the revision to use if the query specifies none
-  KnownCounts of(RangeQuery query, long current) {
+  KnownCounts forQuery(RangeQuery query, long current) {
     long revision = query.revision() > 0 ? query.revision() : current;
     return new KnownCounts() {
       @Override
@@ -27,7 +27,7 @@ final class PageCounts {
       }
 
       @Override
-      public void remember(byte[] from, long count) {
+      public void cacheCount(byte[] from, long count) {
         put(revision, from, query.rangeEnd(), count);
       }
     };

@@ -30,7 +30,7 @@ final class RangeReader {
   ///     read, unless the query sorts by value
   RangeAnswer read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
-    Search search = search(query, keys, selection, counts(query, revision));
+    Search search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
@@ -43,8 +43,8 @@ final class RangeReader {
   /// @param view the source of the values; closed together with the scan
   RangeScan scan(
       RangeQuery query, KeysAt keys, long revision, long heldBytesMax, StateStore.View view) {
-    Selection selection = Selection.streaming(query, heldBytesMax, values);
-    Search search = search(query, keys, selection, counts(query, revision));
+    Selection selection = Selection.forStreaming(query, heldBytesMax, values);
+    Search search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
     return new RangeScan(
         () ->
             search.step(ReadCost.STEP_NANOS)
@@ -57,20 +57,20 @@ final class RangeReader {
   }
 
   /// Computes the cost of a query without building its result.
-  ReadCost cost(RangeQuery query, KeysAt keys, ReadCost max) {
+  ReadCost estimateCost(RangeQuery query, KeysAt keys, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
-    Search search = search(query, keys, selection, KnownCounts.NONE);
+    Search search = newSearch(query, keys, selection, KnownCounts.NONE);
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
     return new ReadCost(selection.peakBytes(), search.spentNanos());
   }
 
-  private KnownCounts counts(RangeQuery query, long revision) {
-    return pages == null ? KnownCounts.NONE : pages.of(query, revision);
+  private KnownCounts cachedCountsFor(RangeQuery query, long revision) {
+    return pages == null ? KnownCounts.NONE : pages.forQuery(query, revision);
   }
 
-  private static Search search(
+  private static Search newSearch(
       RangeQuery query, KeysAt keys, Selection selection, KnownCounts counts) {
     return new Search(query, keys, query.countOnly() ? null : selection, counts);
   }

@@ -103,7 +103,7 @@ final class RecentTrees {
         nanos += ReadCost.nanosOfValue(record.keyValue().getSerializedSize());
         // Only a key's first change after `revision` points to its record at `revision`.
         if (seen.add(key)) {
-          nanos += restore(editor, view, key.toByteArray(), record.previous());
+          nanos += revertKey(editor, view, key.toByteArray(), record.previous());
         }
         if (nanos > NANOS_MAX) {
           return null;
@@ -116,7 +116,7 @@ final class RecentTrees {
   }
 
   /// @return the estimated time spent, as in [ReadCost#nanos()]
-  private long restore(KeyTreeEditor editor, StateStore.View view, byte[] key, Revision previous) {
+  private long revertKey(KeyTreeEditor editor, StateStore.View view, byte[] key, Revision previous) {
     if (previous.equals(Revision.NONE)) {
       editor.remove(key);
       return 0;

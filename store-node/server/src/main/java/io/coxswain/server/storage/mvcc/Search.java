@@ -19,7 +19,7 @@ final class Search {
   /// The matching keys that follow a long run of skipped keys; see [#resumeKeys()].
   private final Queue<byte[]> resumeKeys = new ArrayDeque<>();
 
-  private KeyRange rest;
+  private KeyRange remainingRange;
   private byte[] last = {};
   private boolean selecting;
   private boolean finished;
@@ -41,7 +41,7 @@ final class Search {
     this.keys = keys;
     this.selection = selection;
     this.selecting = selection != null;
-    this.rest = KeyRange.of(query.key(), query.rangeEnd());
+    this.remainingRange = KeyRange.of(query.key(), query.rangeEnd());
   }
 
   /// Runs one step of the search.
@@ -53,14 +53,14 @@ final class Search {
     if (!finished && needsMoreKeys()) {
       finished =
           keys.scan(
-              rest,
+              remainingRange,
               (key, meta) -> {
                 last = key;
                 processKey(key, meta);
                 return needsMoreKeys() && spentNanos - before <= nanosMax;
               });
       if (!finished && needsMoreKeys()) {
-        rest = rest.after(last);
+        remainingRange = remainingRange.after(last);
         return false;
       }
     }
@@ -69,7 +69,7 @@ final class Search {
       finished = true;
     }
     if (nextPage != null) {
-      pages.remember(nextPage, count - countBeforeNextPage);
+      pages.cacheCount(nextPage, count - countBeforeNextPage);
     }
     return true;
   }

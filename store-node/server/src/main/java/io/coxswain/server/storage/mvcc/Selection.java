@@ -76,14 +76,14 @@ final class Selection {
     boolean keyOrder = query.target() == Target.KEY && query.order() != Order.DESCENDING;
     this.limitBeforeSort =
         keyOrder || (query.order() == Order.NONE && query.filters().equals(Filters.NONE));
-    this.order = order(query);
+    this.order = comparatorFor(query);
     this.worstFirst = keyOrder ? null : new PriorityQueue<>(order.reversed());
   }
 
   /// Creates a selection for a result that is streamed.
   ///
   /// @param bytesMax the memory limit for sorting
-  static Selection streaming(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
+  static Selection forStreaming(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
     return new Selection(query, bytesMax, values, true);
   }
 
@@ -99,14 +99,14 @@ final class Selection {
     if (worstFirst == null) {
       Chosen next = new Chosen(position, row, null);
       if (position < limit && streaming) {
-        messageBytes += fieldBytes(next);
+        messageBytes += serializedBytesOf(next);
       } else if (position < limit) {
         reserveMemory(next);
         inOrder.add(next);
       }
     } else {
       offerToHeap(
-          new Chosen(position, row, byValue ? values.apply(row.meta().modified()) : null),
+          new Chosen(position, row, byValue ? values.apply(row.meta().modRevision()) : null),
           worstFirst);
     }
     return !limitBeforeSort || matching <= limit;
@@ -119,10 +119,10 @@ final class Selection {
       }
       Chosen last = chosen.remove();
       bytes -= sizeOf(last.row);
-      messageBytes -= streaming ? fieldBytes(last) : 0;
+      messageBytes -= streaming ? serializedBytesOf(last) : 0;
     }
     reserveMemory(candidate);
-    messageBytes += streaming ? fieldBytes(candidate) : 0;
+    messageBytes += streaming ? serializedBytesOf(candidate) : 0;
     chosen.add(candidate);
   }
 
@@ -142,7 +142,7 @@ final class Selection {
   }
 
   /// Returns the size of a row in the serialized response.
-  private long fieldBytes(Chosen chosen) {
+  private long serializedBytesOf(Chosen chosen) {
     int length =
         query.keysOnly() ? keyValue(chosen).getSerializedSize() : chosen.row.meta().storedBytes();
     return CodedOutputStream.computeTagSize(RangeResponse.KVS_FIELD_NUMBER)
@@ -206,16 +206,16 @@ final class Selection {
   }
 
   static KeyValue read(Row row, boolean keyOnly, Function<Revision, KeyValue> values) {
-    return keyOnly ? keyOnly(row) : values.apply(row.meta().modified());
+    return keyOnly ? keyValueWithoutValue(row) : values.apply(row.meta().modRevision());
   }
 
   /// Builds a keys-only result without reading the store. It includes the lease, as etcd does up to
   /// 3.6: Vitess identifies its locks by lease, and hangs on etcd 3.7, which omits it.
-  private static KeyValue keyOnly(Row row) {
+  private static KeyValue keyValueWithoutValue(Row row) {
     return KeyValue.newBuilder()
         .setKey(UnsafeByteOperations.unsafeWrap(row.key()))
-        .setCreateRevision(row.meta().created())
-        .setModRevision(row.meta().modified().main())
+        .setCreateRevision(row.meta().createRevision())
+        .setModRevision(row.meta().modRevision().main())
         .setVersion(row.meta().version())
         .setLease(row.meta().lease())
         .build();
@@ -223,22 +223,22 @@ final class Selection {
 
   static boolean matches(Filters filters, KeyMeta meta) {
     return filters.equals(Filters.NONE)
-        || (within(meta.modified().main(), filters.minMod(), filters.maxMod())
-            && within(meta.created(), filters.minCreate(), filters.maxCreate()));
+        || (isWithinBounds(meta.modRevision().main(), filters.minMod(), filters.maxMod())
+            && isWithinBounds(meta.createRevision(), filters.minCreate(), filters.maxCreate()));
   }
 
-  private static boolean within(long revision, long min, long max) {
+  private static boolean isWithinBounds(long revision, long min, long max) {
     return (min == 0 || revision >= min) && (max == 0 || revision <= max);
   }
 
   /// Returns the query's sort order, with ties broken by key order.
-  private static Comparator<Chosen> order(RangeQuery query) {
+  private static Comparator<Chosen> comparatorFor(RangeQuery query) {
     Comparator<Chosen> ascending =
         switch (query.target()) {
           case KEY -> Comparator.comparingLong(Chosen::position);
           case VERSION -> Comparator.comparingLong(each -> each.row.meta().version());
-          case CREATE -> Comparator.comparingLong(each -> each.row.meta().created());
-          case MOD -> Comparator.comparingLong(each -> each.row.meta().modified().main());
+          case CREATE -> Comparator.comparingLong(each -> each.row.meta().createRevision());
+          case MOD -> Comparator.comparingLong(each -> each.row.meta().modRevision().main());
           case VALUE ->
               Comparator.comparing(
                   each -> each.value == null ? ByteString.EMPTY : each.value.getValue(),

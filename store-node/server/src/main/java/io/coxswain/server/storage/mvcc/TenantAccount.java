@@ -13,13 +13,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The usage counters of one tenant. Confined to the applier, except for [#published()].
+/// The usage counters of one tenant. Confined to the applier, except for [#publishedUsage()].
 ///
 /// A record is superseded by the revision that replaces or deletes its key, and a tombstone by its
 /// own revision. The size of a tenant's history is the running total of its superseded bytes, minus
 /// that total at the compacted revision.
 final class TenantAccount {
-  /// The value of `countedTo` once the existing history has been counted. From then on, every
+  /// The value of `lastCountedRevision` once the existing history has been counted. From then on, every
   /// change updates the total directly.
   private static final long UP_TO_DATE = Long.MAX_VALUE;
 
@@ -71,7 +71,7 @@ final class TenantAccount {
   private void countKeys(KeyTree tree) {
     for (KeyRange range : Tenants.rangesOf(tenant)) {
       for (KeyTree.Walk walk = tree.walk(range); walk.next(); ) {
-        addLive(1, walk.key().length, walk.meta());
+        adjustLiveUsage(1, walk.key().length, walk.meta());
       }
     }
   }
@@ -91,21 +91,21 @@ final class TenantAccount {
     tenant = changed;
   }
 
-  StoredTenant stored() {
+  StoredTenant toStoredTenant() {
     StoredTenant.Builder stored = StoredTenant.newBuilder().setTenant(tenant);
-    return (isCounting() ? stored.setCountedTo(countedTo) : stored).build();
+    return (isCountingHistory() ? stored.setCountedTo(countedTo) : stored).build();
   }
 
-  boolean isCounting() {
+  boolean isCountingHistory() {
     return countedTo != UP_TO_DATE;
   }
 
   /// Returns the last revision whose superseded bytes have been counted; [#UP_TO_DATE] if all have.
-  long countedTo() {
+  long lastCountedRevision() {
     return countedTo;
   }
 
-  void advanceCount(long reached, long currentRevision) {
+  void advanceCountedRevision(long reached, long currentRevision) {
     countedTo = reached == currentRevision ? UP_TO_DATE : Math.max(countedTo, reached);
   }
 
@@ -114,17 +114,17 @@ final class TenantAccount {
   /// @param before null if the key did not exist
   void recordChange(int keyLength, @Nullable KeyMeta before, KeyMeta after, long supersededBytes) {
     if (before != null) {
-      addLive(-1, keyLength, before);
+      adjustLiveUsage(-1, keyLength, before);
     }
     if (!after.isTombstone()) {
-      addLive(1, keyLength, after);
+      adjustLiveUsage(1, keyLength, after);
     }
-    if (supersededBytes > 0 && !isCounting()) {
-      addSuperseded(after.modified().main(), supersededBytes);
+    if (supersededBytes > 0 && !isCountingHistory()) {
+      addSuperseded(after.modRevision().main(), supersededBytes);
     }
   }
 
-  private void addLive(long sign, int keyLength, KeyMeta meta) {
+  private void adjustLiveUsage(long sign, int keyLength, KeyMeta meta) {
     keys += sign;
     keyMemory += sign * (IndexBytes.OVERHEAD + keyLength);
     liveBytes += sign * (HistoryKey.LENGTH + meta.storedBytes());
@@ -161,14 +161,14 @@ final class TenantAccount {
   }
 
   TenantSpace.Usage usage() {
-    return new TenantSpace.Usage(keys, keyMemory, liveBytes, total - compactedTotal, isCounting());
+    return new TenantSpace.Usage(keys, keyMemory, liveBytes, total - compactedTotal, isCountingHistory());
   }
 
   void publish() {
     published = usage();
   }
 
-  TenantSpace.Usage published() {
+  TenantSpace.Usage publishedUsage() {
     return published;
   }
 }

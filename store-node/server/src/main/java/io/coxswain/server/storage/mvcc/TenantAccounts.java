@@ -73,8 +73,8 @@ public final class TenantAccounts {
         if (reached == 0) {
           tenants.forEach(stored -> TenantRecords.put(batch, stored));
         }
-        reached = restored.scan(reached, (account, revision) -> revision <= account.countedTo());
-        restored.seal(batch);
+        reached = restored.countSupersededBytes(reached, (account, revision) -> revision <= account.lastCountedRevision());
+        restored.writeTotals(batch);
         store.write(batch);
       }
     }
@@ -97,13 +97,13 @@ public final class TenantAccounts {
     TenantAccount account = accounts.get(tenant.getName());
     if (account != null && Tenants.rangesOf(account.tenant()).equals(Tenants.rangesOf(tenant))) {
       account.redefine(tenant);
-      TenantRecords.put(batch, account.stored());
+      TenantRecords.put(batch, account.toStoredTenant());
       setAccounts(accounts.values().stream());
       return;
     }
     delete(batch, tenant.getName());
     TenantAccount created = TenantAccount.create(tenant, keys.current());
-    TenantRecords.put(batch, created.stored());
+    TenantRecords.put(batch, created.toStoredTenant());
     setAccounts(Stream.concat(accounts.values().stream(), Stream.of(created)));
     changed.add(created);
     countHistory(batch);
@@ -126,27 +126,27 @@ public final class TenantAccounts {
   /// @param batch must not hold changes of keys
   public void countHistory(StateStore.Batch batch) {
     List<TenantAccount> counting =
-        accounts.values().stream().filter(TenantAccount::isCounting).toList();
+        accounts.values().stream().filter(TenantAccount::isCountingHistory).toList();
     if (counting.isEmpty()) {
       return;
     }
-    long after = counting.stream().mapToLong(TenantAccount::countedTo).min().orElseThrow();
-    long reached = scan(after, (account, revision) -> revision > account.countedTo());
+    long after = counting.stream().mapToLong(TenantAccount::lastCountedRevision).min().orElseThrow();
+    long reached = countSupersededBytes(after, (account, revision) -> revision > account.lastCountedRevision());
     for (TenantAccount account : counting) {
-      account.advanceCount(reached, counters.get().revision());
-      TenantRecords.put(batch, account.stored());
+      account.advanceCountedRevision(reached, counters.get().revision());
+      TenantRecords.put(batch, account.toStoredTenant());
       changed.add(account);
     }
   }
 
   /// @param isUncounted whether a revision still has to be added to an account's total
-  private long scan(long after, BiPredicate<TenantAccount, Long> isUncounted) {
+  private long countSupersededBytes(long after, BiPredicate<TenantAccount, Long> isUncounted) {
     return SupersededScan.step(
         store,
         counters.get(),
         after,
         (key, revision, bytes) -> {
-          for (Tenant tenant : tenants.covering(key)) {
+          for (Tenant tenant : tenants.tenantsOfKey(key)) {
             TenantAccount account = accountOf(tenant);
             if (isUncounted.test(account, revision)) {
               account.addSuperseded(revision, bytes);
@@ -161,7 +161,7 @@ public final class TenantAccounts {
     if (tenants.isEmpty()) {
       return;
     }
-    for (Tenant tenant : tenants.covering(key)) {
+    for (Tenant tenant : tenants.tenantsOfKey(key)) {
       TenantAccount account = accountOf(tenant);
       account.recordChange(key.size(), before, after, supersededBytes);
       changed.add(account);
@@ -178,7 +178,7 @@ public final class TenantAccounts {
     changed.addAll(accounts.values());
   }
 
-  void seal(StateStore.Batch batch) {
+  void writeTotals(StateStore.Batch batch) {
     changed.forEach(account -> account.writeTotals(batch));
   }
 
@@ -192,7 +192,7 @@ public final class TenantAccounts {
     changed.clear();
     Map<String, TenantAccount> current = accounts;
     return new TenantSpace(
-        tenants, tenant -> requireNonNull(current.get(tenant.getName())).published(), tree);
+        tenants, tenant -> requireNonNull(current.get(tenant.getName())).publishedUsage(), tree);
   }
 
   private TenantAccount accountOf(Tenant tenant) {

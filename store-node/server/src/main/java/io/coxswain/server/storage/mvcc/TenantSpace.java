@@ -49,7 +49,7 @@ public final class TenantSpace {
   }
 
   /// Whether the history of any tenant is still being counted.
-  public boolean isCounting() {
+  public boolean isCountingHistory() {
     return tenants.all().stream().anyMatch(tenant -> usageOf(tenant).counting());
   }
 
@@ -60,7 +60,7 @@ public final class TenantSpace {
   }
 
   /// The number of keys in a range, in logarithmic time.
-  public long count(KeyRange range) {
+  public long countKeys(KeyRange range) {
     return keys.count(range);
   }
 }

@@ -60,7 +60,7 @@ final class Txn implements WriteTxn {
   @Override
   public Optional<KeyValue> get(ByteString key) {
     KeyMeta meta = working.keys().get(key.toByteArray());
-    return meta == null ? Optional.empty() : Optional.of(working.value(meta.modified()));
+    return meta == null ? Optional.empty() : Optional.of(working.keyValueAt(meta.modRevision()));
   }
 
   @Override
@@ -73,10 +73,10 @@ final class Txn implements WriteTxn {
   }
 
   @Override
-  public ReadCost cost(RangeQuery query, ReadCost max) {
+  public ReadCost estimateCost(RangeQuery query, ReadCost max) {
     checkReadable(Math.max(0, query.revision()));
     return working.read(
-        query.revision(), revision(), (reader, keys) -> reader.cost(query, keys, max));
+        query.revision(), revision(), (reader, keys) -> reader.estimateCost(query, keys, max));
   }
 
   @Override
@@ -97,7 +97,7 @@ final class Txn implements WriteTxn {
     KeyValue stored =
         KeyValue.newBuilder()
             .setKey(key)
-            .setCreateRevision(before == null ? revision.main() : before.created())
+            .setCreateRevision(before == null ? revision.main() : before.createRevision())
             .setModRevision(revision.main())
             .setVersion(before == null ? 1 : before.version() + 1)
             .setValue(value)
@@ -111,13 +111,13 @@ final class Txn implements WriteTxn {
             lease,
             stored.getSerializedSize());
     Optional<KeyValue> previous = wantPrevious ? valueOf(before) : Optional.empty();
-    write(keyBytes, before, meta, stored);
+    writeRecord(keyBytes, before, meta, stored);
     working.stats().putBytes().add((long) key.size() + value.size());
     working.keys().put(keyBytes, meta);
     if (before == null) {
-      working.index().add(keyBytes);
+      working.indexBytes().add(keyBytes);
     } else {
-      working.index().recordChange(keyBytes);
+      working.indexBytes().recordChange(keyBytes);
     }
     add(newChange(revision, false, stored, before, previous));
     return previous;
@@ -128,8 +128,8 @@ final class Txn implements WriteTxn {
     checkOpen();
     List<KeyValue> previous = new ArrayList<>();
     long deleted = 0;
-    KeyRange rest = KeyRange.of(key, rangeEnd);
-    for (List<KeysAt.Row> rows = nextKeys(rest); !rows.isEmpty(); rows = nextKeys(rest)) {
+    KeyRange remaining = KeyRange.of(key, rangeEnd);
+    for (List<KeysAt.Row> rows = nextKeys(remaining); !rows.isEmpty(); rows = nextKeys(remaining)) {
       for (KeysAt.Row row : rows) {
         writeChunkIfFull();
         Optional<KeyValue> old = wantPrevious ? valueOf(row.meta()) : Optional.empty();
@@ -137,24 +137,24 @@ final class Txn implements WriteTxn {
         delete(row, old);
       }
       deleted += rows.size();
-      rest = rest.after(rows.getLast().key());
+      remaining = remaining.after(rows.getLast().key());
     }
     return new Deleted(deleted, previous);
   }
 
-  private List<KeysAt.Row> nextKeys(KeyRange rest) {
-    return rest.isEmpty()
+  private List<KeysAt.Row> nextKeys(KeyRange remaining) {
+    return remaining.isEmpty()
         ? List.of()
-        : new KeysAt.OfTree(working.keys().current()).nextBatch(rest, _ -> true);
+        : new KeysAt.OfTree(working.keys().current()).nextBatch(remaining, _ -> true);
   }
 
   private void delete(KeysAt.Row row, Optional<KeyValue> previous) {
     Revision revision = nextRevision();
     ByteString key = UnsafeByteOperations.unsafeWrap(row.key());
     KeyValue stored = KeyValue.newBuilder().setKey(key).build();
-    write(row.key(), row.meta(), KeyMeta.tombstone(revision, stored.getSerializedSize()), stored);
+    writeRecord(row.key(), row.meta(), KeyMeta.tombstone(revision, stored.getSerializedSize()), stored);
     working.keys().remove(row.key());
-    working.index().remove(row.key());
+    working.indexBytes().remove(row.key());
     KeyValue eventKeyValue = stored.toBuilder().setModRevision(revision.main()).build();
     add(newChange(revision, true, eventKeyValue, row.meta(), previous));
   }
@@ -173,7 +173,7 @@ final class Txn implements WriteTxn {
   private void add(Change change) {
     changes.add(change);
     if (chunkWriter != null) {
-      chunkWriter.count(change);
+      chunkWriter.accountFor(change);
     }
   }
 
@@ -185,14 +185,14 @@ final class Txn implements WriteTxn {
     return List.copyOf(changes);
   }
 
-  private void write(byte[] key, @Nullable KeyMeta before, KeyMeta meta, KeyValue stored) {
+  private void writeRecord(byte[] key, @Nullable KeyMeta before, KeyMeta meta, KeyValue stored) {
     Counters counters = HistoryRecord.write(batch, working.counters(), key, before, meta, stored);
     long superseded = counters.supersededBytes() - working.counters().supersededBytes();
     working.tenants().recordChange(stored.getKey(), before, meta, superseded);
     working.setCounters(counters);
     working
-        .pending()
-        .add(new Pending.Entry(meta.modified(), key, before, counters.supersededBytes()), stored);
+        .pendingChanges()
+        .add(new Pending.Entry(meta.modRevision(), key, before, counters.supersededBytes()), stored);
   }
 
   private Change newChange(
@@ -204,13 +204,13 @@ final class Txn implements WriteTxn {
     if (before == null) {
       return new Change(revision, delete, eventKeyValue, Optional::empty);
     }
-    if (before.modified().main() == revision.main()) {
+    if (before.modRevision().main() == revision.main()) {
       return new Change(
-          revision, delete, eventKeyValue, before, 0, fromHistory(eventKeyValue, before));
+          revision, delete, eventKeyValue, before, 0, previousValueLoader(eventKeyValue, before));
     }
-    KeyValue inMemory = previous.orElse(working.pending().value(before.modified()));
+    KeyValue inMemory = previous.orElse(working.pendingChanges().value(before.modRevision()));
     return inMemory == null
-        ? new Change(revision, delete, eventKeyValue, before, 0, fromHistory(eventKeyValue, before))
+        ? new Change(revision, delete, eventKeyValue, before, 0, previousValueLoader(eventKeyValue, before))
         : new Change(
             revision,
             delete,
@@ -220,15 +220,15 @@ final class Txn implements WriteTxn {
             () -> Optional.of(inMemory));
   }
 
-  private Supplier<Optional<KeyValue>> fromHistory(KeyValue eventKeyValue, KeyMeta before) {
+  private Supplier<Optional<KeyValue>> previousValueLoader(KeyValue eventKeyValue, KeyMeta before) {
     // The lambda must not capture this transaction, which would retain all of its changes.
     History history = working.history();
     return () ->
-        history.previous(eventKeyValue.getKey(), eventKeyValue.getModRevision(), before.modified());
+        history.previousKeyValue(eventKeyValue.getKey(), eventKeyValue.getModRevision(), before.modRevision());
   }
 
   private Optional<KeyValue> valueOf(@Nullable KeyMeta meta) {
-    return meta == null ? Optional.empty() : Optional.of(working.value(meta.modified()));
+    return meta == null ? Optional.empty() : Optional.of(working.keyValueAt(meta.modRevision()));
   }
 
   private void checkOpen() {

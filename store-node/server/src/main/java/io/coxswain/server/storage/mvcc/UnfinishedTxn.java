@@ -19,7 +19,7 @@ final class UnfinishedTxn {
   /// Deletes the records in batches of bounded size. After another crash, the next start continues.
   ///
   /// @param revision the revision in the store's counters
-  static void remove(StateStore store, long revision, LeaseRepair leases) throws IOException {
+  static void rollBack(StateStore store, long revision, LeaseRepair leases) throws IOException {
     try (StateStore.View view = store.view();
         Cursor cursor =
             view.scanUncached(Family.HISTORY, HistoryKey.firstOf(revision + 1), Optional.empty())) {

@@ -25,7 +25,7 @@ final class Working {
   private final History history;
   private final KeyTreeEditor keys;
   private final Pending pending = new Pending();
-  private final RangeReader ranges = new RangeReader(this::value);
+  private final RangeReader ranges = new RangeReader(this::keyValueAt);
   private final IndexBytes index;
   private final StoreStats stats;
   private final TenantAccounts tenants;
@@ -34,7 +34,7 @@ final class Working {
   private Published published;
   private @Nullable Txn open;
 
-  /// The store has all changes below this revision, and [#pending] has all above it. The revision
+  /// The store has all changes below this revision, and [#pendingChanges] has all above it. The revision
   /// itself may be divided between them.
   private long writtenTo;
 
@@ -58,7 +58,7 @@ final class Working {
     this.tenants = new TenantAccounts(store, this.keys, this::counters);
   }
 
-  IndexBytes index() {
+  IndexBytes indexBytes() {
     return index;
   }
 
@@ -87,7 +87,7 @@ final class Working {
     return tenants;
   }
 
-  Pending pending() {
+  Pending pendingChanges() {
     return pending;
   }
 
@@ -95,7 +95,7 @@ final class Working {
     return history;
   }
 
-  Published published() {
+  Published publishedState() {
     return published;
   }
 
@@ -108,7 +108,7 @@ final class Working {
   }
 
   /// Returns the key-value written at a revision, from the pending changes or from the history.
-  KeyValue value(Revision revision) {
+  KeyValue keyValueAt(Revision revision) {
     KeyValue value = pending.value(revision);
     if (value == null) {
       value = history.find(revision);
@@ -169,14 +169,14 @@ final class Working {
     return pending.supersededBytesAt(revision).orElseGet(() -> history.supersededBytesAt(revision));
   }
 
-  boolean compactionPending() {
+  boolean isCompactionPending() {
     return !counters.isCompactionFinished() && !compactionHitCorruption;
   }
 
   boolean compactStep(StateStore.Batch batch, int recordsMax) {
     // Delete records only after the compaction is published. Until then, readers may still use
     // them.
-    if (counters.compacted() == published.compacted() && compactionPending()) {
+    if (counters.compacted() == published.compacted() && isCompactionPending()) {
       try {
         counters = Compaction.step(store, batch, counters, recordsMax, stats.compactedKeys());
       } catch (UncheckedIOException failure) {
@@ -186,7 +186,7 @@ final class Working {
         // Stop compacting but keep applying entries: the deletions only free disk space.
         compactionHitCorruption = true;
       }
-      if (!compactionPending()) {
+      if (!isCompactionPending()) {
         compactionProgress = Milestones.ofRecords();
       } else if (compactionProgress.advance(recordsMax)) {
         LOG.atInfo()
@@ -195,7 +195,7 @@ final class Working {
             .log("still compacting the history");
       }
     }
-    return compactionPending();
+    return isCompactionPending();
   }
 
   void seal(StateStore.Batch batch) {
@@ -203,7 +203,7 @@ final class Working {
       throw new IllegalStateException("a transaction has not ended");
     }
     batch.put(Family.META, Counters.key(), counters.encode());
-    tenants.seal(batch);
+    tenants.writeTotals(batch);
     sealed = counters;
   }
 

@@ -38,7 +38,7 @@ public interface WriteTxn {
   /// Computes the cost of a range read.
   ///
   /// @throws KvReads.AnswerTooLarge if the cost exceeds `max`
-  ReadCost cost(RangeQuery query, ReadCost max);
+  ReadCost estimateCost(RangeQuery query, ReadCost max);
 
   /// Passes the key-values of a range to the visitor in key order, until it returns false. The
   /// query's limit, sort order and filters are ignored.

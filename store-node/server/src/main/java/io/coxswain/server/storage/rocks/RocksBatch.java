@@ -17,17 +17,17 @@ final class RocksBatch implements Batch {
 
   @Override
   public void put(Family family, byte[] key, byte[] value) {
-    addWrite(() -> batch.put(store.handle(family), key, value));
+    addWrite(() -> batch.put(store.familyHandle(family), key, value));
   }
 
   @Override
   public void delete(Family family, byte[] key) {
-    addWrite(() -> batch.delete(store.handle(family), key));
+    addWrite(() -> batch.delete(store.familyHandle(family), key));
   }
 
   @Override
   public void deleteRange(Family family, byte[] from, byte[] to) {
-    addWrite(() -> batch.deleteRange(store.handle(family), from, to));
+    addWrite(() -> batch.deleteRange(store.familyHandle(family), from, to));
   }
 
   /// Returns the native batch for writing. May be called only once.

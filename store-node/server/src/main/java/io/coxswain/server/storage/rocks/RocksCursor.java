@@ -38,7 +38,7 @@ final class RocksCursor implements Cursor {
     if (bound != null) {
       readOptions.setIterateUpperBound(bound);
     }
-    iterator = store.db().newIterator(store.handle(family), readOptions);
+    iterator = store.db().newIterator(store.familyHandle(family), readOptions);
   }
 
   @Override
@@ -99,7 +99,7 @@ final class RocksCursor implements Cursor {
   }
 
   @Override
-  public int valueInto(byte[] head) {
+  public int copyValueInto(byte[] head) {
     requireValid();
     return iterator.value(head);
   }

@@ -72,7 +72,7 @@ final class RocksStateStore implements StateStore {
   private static RocksStateStore openOnce(Path root, Path directory, Tuning tuning)
       throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
-    List<ColumnFamilyDescriptor> descriptors = descriptors(tuning, owned);
+    List<ColumnFamilyDescriptor> descriptors = familyDescriptors(tuning, owned);
     DBOptions database = tuning.databaseOptions();
     owned.add(database);
     List<ColumnFamilyHandle> opened = new ArrayList<>();
@@ -105,7 +105,7 @@ final class RocksStateStore implements StateStore {
 
   private static void verifyOnce(Path directory, Tuning tuning) throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
-    List<ColumnFamilyDescriptor> descriptors = descriptors(tuning, owned);
+    List<ColumnFamilyDescriptor> descriptors = familyDescriptors(tuning, owned);
     DBOptions database = tuning.databaseOptions();
     owned.add(database);
     List<ColumnFamilyHandle> opened = new ArrayList<>();
@@ -120,7 +120,7 @@ final class RocksStateStore implements StateStore {
     }
   }
 
-  private static List<ColumnFamilyDescriptor> descriptors(
+  private static List<ColumnFamilyDescriptor> familyDescriptors(
       Tuning tuning, List<AutoCloseable> owned) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
     ColumnFamilyOptions unused = tuning.familyOptions(Family.META);
@@ -138,7 +138,7 @@ final class RocksStateStore implements StateStore {
     return family.name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
   }
 
-  ColumnFamilyHandle handle(Family family) {
+  ColumnFamilyHandle familyHandle(Family family) {
     ColumnFamilyHandle handle = handles.get(family);
     if (handle == null) {
       throw new IllegalArgumentException("no such family: " + family);
@@ -150,7 +150,7 @@ final class RocksStateStore implements StateStore {
     return db;
   }
 
-  UserCount users() {
+  UserCount referenceCount() {
     return users;
   }
 
@@ -165,7 +165,7 @@ final class RocksStateStore implements StateStore {
     try {
       db.write(writeOptions, ((RocksBatch) batch).takeForWrite());
     } catch (RocksDBException e) {
-      throw writeFailure("write a batch", e);
+      throw classifyWriteFailure("write a batch", e);
     } finally {
       users.release();
     }
@@ -175,9 +175,9 @@ final class RocksStateStore implements StateStore {
   public byte @Nullable [] get(Family family, byte[] key) throws IOException {
     users.acquire();
     try {
-      return db.get(handle(family), readOptions, key);
+      return db.get(familyHandle(family), readOptions, key);
     } catch (RocksDBException e) {
-      return retryRead("read from " + family, e, () -> db.get(handle(family), readOptions, key));
+      return retryRead("read from " + family, e, () -> db.get(familyHandle(family), readOptions, key));
     } finally {
       users.release();
     }
@@ -194,7 +194,7 @@ final class RocksStateStore implements StateStore {
     try (FlushOptions options = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       db.flush(options, new ArrayList<>(handles.values()));
     } catch (RocksDBException e) {
-      throw writeFailure("flush", e);
+      throw classifyWriteFailure("flush", e);
     } finally {
       users.release();
     }
@@ -208,7 +208,7 @@ final class RocksStateStore implements StateStore {
       checkpoint.createCheckpoint(target.toString());
       RocksStateStores.syncParent(target); // RocksDB fsyncs only the directory's contents
     } catch (RocksDBException e) {
-      throw writeFailure("make a checkpoint in " + directory, e);
+      throw classifyWriteFailure("make a checkpoint in " + directory, e);
     } finally {
       users.release();
     }
@@ -235,7 +235,7 @@ final class RocksStateStore implements StateStore {
         db.compactRange(handle, null, null, manualCompaction);
       }
     } catch (RocksDBException e) {
-      throw writeFailure("rewrite its files", e);
+      throw classifyWriteFailure("rewrite its files", e);
     } finally {
       users.release();
     }
@@ -340,7 +340,7 @@ final class RocksStateStore implements StateStore {
 
   /// Converts a write failure, and verifies the files if it reports corruption. Once a compaction
   /// has found corruption, RocksDB fails every write with that status.
-  private IOException writeFailure(String operation, RocksDBException failure) {
+  private IOException classifyWriteFailure(String operation, RocksDBException failure) {
     if (OpenFailures.isCorruption(failure)) {
       checkFiles();
       Damaged found = damage;
@@ -373,7 +373,7 @@ final class RocksStateStore implements StateStore {
     damage = found;
   }
 
-  Optional<Damaged> damage() {
+  Optional<Damaged> knownDamage() {
     return Optional.ofNullable(damage);
   }
 

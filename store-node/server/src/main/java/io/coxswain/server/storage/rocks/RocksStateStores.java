@@ -25,7 +25,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   private final SstFileManager files;
   private final MemoryBudget budget;
 
-  /// The damage that [#recheck(String)] found, which is passed to the store when it is opened.
+  /// The damage that [#verifyAndRecordDamage(String)] found, which is passed to the store when it is opened.
   private final Map<String, StateStore.Damaged> damagedDirectories = new ConcurrentHashMap<>();
 
   private volatile @Nullable RocksStateStore newest;
@@ -54,7 +54,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     }
     StateStore.Damaged damage = damagedDirectories.get(directory);
     RocksStateStore store =
-        RocksStateStore.open(root, path, tuning(damage == null && hasSpaceForAnyCompaction(path)));
+        RocksStateStore.open(root, path, newTuning(damage == null && hasSpaceForAnyCompaction(path)));
     if (damage != null) {
       store.markDamaged(damage);
     }
@@ -66,7 +66,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   /// opens it is marked as damaged.
   ///
   /// @return whether the directory is damaged
-  public boolean recheck(String directory) throws IOException {
+  public boolean verifyAndRecordDamage(String directory) throws IOException {
     try {
       verify(directory);
       return false;
@@ -77,8 +77,8 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   }
 
   /// Returns the known damage of the most recently opened store. Thread-safe.
-  public Optional<StateStore.Damaged> damage() {
-    return Optional.ofNullable(newest).flatMap(RocksStateStore::damage);
+  public Optional<StateStore.Damaged> knownDamage() {
+    return Optional.ofNullable(newest).flatMap(RocksStateStore::knownDamage);
   }
 
   /// Verifies a checkpoint of the most recently opened store. If the checkpoint is damaged, it also
@@ -94,7 +94,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
 
   @Override
   public void verify(String directory) throws IOException {
-    RocksStateStore.verify(root.resolve(directory), tuning(false));
+    RocksStateStore.verify(root.resolve(directory), newTuning(false));
   }
 
   /// Returns how much of the [MemoryBudget] is in use. Must not be called after [#close()].
@@ -102,7 +102,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     return cache.getUsage();
   }
 
-  private Tuning tuning(boolean autoCompactions) {
+  private Tuning newTuning(boolean autoCompactions) {
     return new Tuning(cache, memtables, files, budget, autoCompactions);
   }
 

@@ -19,7 +19,7 @@ final class RocksView implements View {
 
   RocksView(RocksStateStore store) {
     this.store = store;
-    store.users().acquire();
+    store.referenceCount().acquire();
     this.snapshot = store.db().getSnapshot();
     this.readOptions = new ReadOptions().setSnapshot(snapshot);
   }
@@ -27,10 +27,10 @@ final class RocksView implements View {
   @Override
   public byte @Nullable [] get(Family family, byte[] key) throws IOException {
     try {
-      return store.db().get(store.handle(family), readOptions, key);
+      return store.db().get(store.familyHandle(family), readOptions, key);
     } catch (RocksDBException e) {
       return store.retryRead(
-          "read from " + family, e, () -> store.db().get(store.handle(family), readOptions, key));
+          "read from " + family, e, () -> store.db().get(store.familyHandle(family), readOptions, key));
     }
   }
 
@@ -57,6 +57,6 @@ final class RocksView implements View {
     readOptions.close();
     store.db().releaseSnapshot(snapshot);
     snapshot.close();
-    store.users().release();
+    store.referenceCount().release();
   }
 }

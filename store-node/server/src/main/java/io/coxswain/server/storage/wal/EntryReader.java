@@ -41,7 +41,7 @@ final class EntryReader implements Closeable {
   }
 
   private Entry read(EntryPlaces.Place location, long index) throws IOException {
-    Segment segment = segment(location.sequence());
+    Segment segment = openSegment(location.sequence());
     String path = segment.name().pathIn(directory);
     if (!(segment.input().readFrame(location.offset())
         instanceof FrameStep.Framed(LogRecord record))) {
@@ -61,7 +61,7 @@ final class EntryReader implements Closeable {
     }
   }
 
-  private Segment segment(long sequence) throws IOException {
+  private Segment openSegment(long sequence) throws IOException {
     Segment current = open;
     if (current != null && current.name().sequence() == sequence) {
       return current;

@@ -55,7 +55,7 @@ final class LogDamage {
 
   /// Converts an I/O error to a fault. Only a missing segment counts as corruption, because other
   /// errors do not show that data was lost.
-  static StoreFault unreadable(String directory, IOException failure) {
+  static StoreFault fromIoError(String directory, IOException failure) {
     boolean missing = failure instanceof NoSuchFileException;
     return new StoreFault(
         missing ? FaultCode.LOG_DAMAGED : FaultCode.DATA_DIR_UNUSABLE,

@@ -97,10 +97,10 @@ public final class LogWriter implements Lane<LogCommand> {
   public void endOfTurn() {
     if (mustSync) {
       sync();
-    } else if (log.hasUnsynced() && syncAtNanos == Long.MAX_VALUE) {
+    } else if (log.hasUnsyncedWrites() && syncAtNanos == Long.MAX_VALUE) {
       syncAtNanos = clock.nanoTime() + SYNC_DELAY_NANOS_MAX;
     }
-    report();
+    reportSyncedSequence();
     serveReads();
     copies.forEach(copy -> copy.consumer().accept(log.read(copy.from(), copy.bytesMax())));
     copies.clear();
@@ -131,7 +131,7 @@ public final class LogWriter implements Lane<LogCommand> {
   }
 
   private void sync() {
-    if (log.hasUnsynced()) {
+    if (log.hasUnsyncedWrites()) {
       long start = clock.nanoTime();
       long bytes = log.sync();
       observer.onSync(clock.nanoTime() - start, bytes);
@@ -143,7 +143,7 @@ public final class LogWriter implements Lane<LogCommand> {
     syncedSequence = writtenSequence;
   }
 
-  private void report() {
+  private void reportSyncedSequence() {
     if (reportedSequence == syncedSequence) {
       return;
     }

@@ -29,7 +29,7 @@ public final class ReadOnlyLog {
         .toList();
   }
 
-  public RecoveredLog recovered() {
+  public RecoveredLog recoveredLog() {
     return end.recovered();
   }
 

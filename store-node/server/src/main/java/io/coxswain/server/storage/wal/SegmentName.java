@@ -41,7 +41,7 @@ record SegmentName(long sequence, long firstIndex) implements Comparable<Segment
   static Optional<SegmentName> parse(String fileName) {
     Matcher matcher = FORM.matcher(fileName);
     return matcher.matches()
-        ? Optional.of(new SegmentName(hex(matcher.group(1)), hex(matcher.group(2))))
+        ? Optional.of(new SegmentName(parseHex(matcher.group(1)), parseHex(matcher.group(2))))
         : Optional.empty();
   }
 
@@ -59,7 +59,7 @@ record SegmentName(long sequence, long firstIndex) implements Comparable<Segment
     return Long.compareUnsigned(sequence, other.sequence);
   }
 
-  private static long hex(String digits) {
+  private static long parseHex(String digits) {
     return HexFormat.fromHexDigitsToLong(digits);
   }
 }

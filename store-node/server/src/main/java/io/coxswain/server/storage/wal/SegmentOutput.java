@@ -87,8 +87,8 @@ final class SegmentOutput {
   }
 
   void writeEntry(Entry entry) throws IOException {
-    byte[] payload = PayloadCodec.data(entry.payload());
-    int type = PayloadCodec.type(entry.payload()).getNumber();
+    byte[] payload = PayloadCodec.encodeData(entry.payload());
+    int type = PayloadCodec.entryType(entry.payload()).getNumber();
     int length =
         type == 0 ? 0 : encodeVarintField(0, 1, type); // etcd 3.7 leaves the normal type out
     length = encodeVarintField(length, 2, entry.term());

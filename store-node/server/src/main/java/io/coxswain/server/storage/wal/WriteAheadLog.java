@@ -252,12 +252,12 @@ public final class WriteAheadLog implements Closeable {
         }
       });
     } catch (IOException failure) {
-      throw LogDamage.unreadable(directory, failure);
+      throw LogDamage.fromIoError(directory, failure);
     }
   }
 
   /// Whether there are records or a hard state that have not been fsynced.
-  public boolean hasUnsynced() {
+  public boolean hasUnsyncedWrites() {
     return unsynced;
   }
 

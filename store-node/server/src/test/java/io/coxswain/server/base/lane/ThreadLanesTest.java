@@ -40,7 +40,7 @@ class ThreadLanesTest {
   @Test
   void whatIsOfferedBeforeALaneStartsWaitsForIt() {
     CountDownLatch turn = new CountDownLatch(1);
-    Lanes.Unstarted<Runnable> mailbox = lanes.mailbox("unstarted", ROOMY);
+    Lanes.Unstarted<Runnable> mailbox = lanes.createMailbox("unstarted", ROOMY);
     mailbox.offer(turn::countDown);
     assertThat(Thread.getAllStackTraces().keySet())
         .noneMatch(thread -> thread.getName().equals("unstarted"));
@@ -89,7 +89,7 @@ class ThreadLanesTest {
 
   @Test
   void aLaneThatHasNotStartedCanBeClosed() {
-    Mailbox<Runnable> mailbox = lanes.mailbox("unstarted", ROOMY);
+    Mailbox<Runnable> mailbox = lanes.createMailbox("unstarted", ROOMY);
     lanes.close();
     assertThat(mailbox.offer(() -> {})).isFalse();
   }

@@ -45,15 +45,15 @@ class PayloadCodecTest {
   @ParameterizedTest
   @MethodSource("payloads")
   void decodesWhatItEncoded(Payload payload) throws Exception {
-    EntryType type = PayloadCodec.type(payload);
-    assertThat(PayloadCodec.decode(type, PayloadCodec.data(payload))).isEqualTo(payload);
+    EntryType type = PayloadCodec.entryType(payload);
+    assertThat(PayloadCodec.decode(type, PayloadCodec.encodeData(payload))).isEqualTo(payload);
   }
 
   @Test
   void aRetimingIsAnInternalRaftRequestOfItsContextAndTheTiming() throws Exception {
     byte[] header = InternalRaftRequest.newBuilder().setHeader(HEADER).build().toByteArray();
     Payload retiming = new Payload.Retiming(new Timing(4, 100, 1000, 50), Bytes.wrap(header));
-    InternalRaftRequest request = InternalRaftRequest.parseFrom(PayloadCodec.data(retiming));
+    InternalRaftRequest request = InternalRaftRequest.parseFrom(PayloadCodec.encodeData(retiming));
     assertThat(request.getHeader()).isEqualTo(HEADER);
     assertThat(request.getCoxswainTiming().getExpectedEpoch()).isEqualTo(3);
   }
@@ -62,7 +62,7 @@ class PayloadCodecTest {
   void aCommandIsNotCopied() throws Exception {
     byte[] bytes = InternalRaftRequest.newBuilder().setHeader(HEADER).build().toByteArray();
     Payload decoded = PayloadCodec.decode(EntryType.EntryNormal, bytes);
-    assertThat(PayloadCodec.data(decoded)).isSameAs(bytes);
+    assertThat(PayloadCodec.encodeData(decoded)).isSameAs(bytes);
   }
 
   @Test

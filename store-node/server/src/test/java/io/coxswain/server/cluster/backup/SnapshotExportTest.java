@@ -54,7 +54,7 @@ class SnapshotExportTest {
         .isEqualTo(revision)
         .isEqualTo(twice.kv.compactedRevision());
     assertThat(twice.kv.keyCount()).isEqualTo(source.kv.keyCount());
-    try (ChangeCursor events = twice.kv.history(revision)) {
+    try (ChangeCursor events = twice.kv.changesFrom(revision)) {
       assertThat(events.next()).isFalse();
     }
   }

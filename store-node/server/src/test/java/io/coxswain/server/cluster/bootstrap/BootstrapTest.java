@@ -48,8 +48,8 @@ class BootstrapTest {
     MemberList members = MemberList.EMPTY;
     for (Entry entry : genesis.entries()) {
       Payload.Membership membership = (Payload.Membership) entry.payload();
-      members = members.after(conf, membership.change(), entry.index());
-      conf = conf.after(membership.change(), entry.index());
+      members = members.withChange(conf, membership.change(), entry.index());
+      conf = conf.withChange(membership.change(), entry.index());
     }
 
     assertThat(conf.voters()).containsExactlyInAnyOrder(genesis.idOf("a"), genesis.idOf("b"));

@@ -38,7 +38,7 @@ class EtcdDirectoryTest {
 
     void start() throws IOException {
       EtcdDirectory directory = new EtcdDirectory(data, walDir);
-      directory.resume();
+      directory.resumeSwap();
       if (directory.lastSegment().isPresent()) {
         var _ = directory.replace(this);
       }

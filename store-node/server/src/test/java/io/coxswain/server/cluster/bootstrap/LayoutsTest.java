@@ -69,7 +69,7 @@ class LayoutsTest {
     disk.createDirectories("replaced/etcd-1");
     link("member");
 
-    assertThatThrownBy(new EtcdDirectory(disk, Optional.empty())::resume)
+    assertThatThrownBy(new EtcdDirectory(disk, Optional.empty())::resumeSwap)
         .hasMessageEndingWith("[DATA_DIR_FOREIGN]");
     assertThat(disk.list("")).containsExactly("member", "replaced");
     assertThat(data.resolve(DataLayout.ETCD_DATABASE)).exists();
@@ -84,7 +84,7 @@ class LayoutsTest {
     Disk unmounted = new FileDisk(Files.createDirectory(directory.resolve("fast")));
     List<Path> before = tree();
 
-    assertThatThrownBy(new EtcdDirectory(disk, Optional.of(unmounted))::resume)
+    assertThatThrownBy(new EtcdDirectory(disk, Optional.of(unmounted))::resumeSwap)
         .hasMessageEndingWith("[WAL_DIR_MISMATCH]");
     assertThat(tree()).isEqualTo(before);
   }
@@ -123,7 +123,7 @@ class LayoutsTest {
     link(part);
     StateDirectory home = new StateDirectory(disk);
 
-    home.adopt("member/incoming/1", 9);
+    home.adoptSnapshot("member/incoming/1", 9);
 
     assertThat(data.resolve(home.directoryOf(9)).resolve("1.sst")).hasContent(content);
     assertThat(disk.list(home.directoryOf(9))).containsExactly("1.sst", "empty");

@@ -89,7 +89,7 @@ class QuorumRecoveryTest {
   private void startAs(String name) throws IOException {
     QuorumRecovery recovery = recovery();
     recovery.recover(Recovery.NONE);
-    recovery.applySurvivors(new QuorumSurvivors(Map.of(genesis.clusterId(), "a", 5L, "b")), name);
+    recovery.applyQuorumSurvivorsFlag(new QuorumSurvivors(Map.of(genesis.clusterId(), "a", 5L, "b")), name);
   }
 
   private RecoveredLog log() throws IOException {
@@ -108,7 +108,7 @@ class QuorumRecoveryTest {
     ConfState conf = new ConfState(0, List.of(), List.of());
     for (Entry entry : log.entries().all()) {
       if (entry.payload() instanceof Payload.Membership(ConfChange change)) {
-        conf = conf.after(change, entry.index());
+        conf = conf.withChange(change, entry.index());
       }
     }
     return conf;
@@ -205,7 +205,7 @@ class QuorumRecoveryTest {
       log.setHardState(new HardState(TERM + 1, self, next));
     }
 
-    recovery().applySurvivors(new QuorumSurvivors(Map.of(MINTED, "a")), "a");
+    recovery().applyQuorumSurvivorsFlag(new QuorumSurvivors(Map.of(MINTED, "a")), "a");
 
     assertAlone(log());
     assertThat(log().lastIndex()).isEqualTo(next + 1);

@@ -112,7 +112,7 @@ class RecoveryIncarnationTest {
         new QuorumRecovery(disk, ModelStateStore.on(disk, random.split()), random, timing);
     recovery.recover(flag);
     if (flag == Recovery.NONE) {
-      recovery.applySurvivors(new QuorumSurvivors(Map.of(cluster.clusterId(), "a")), "a");
+      recovery.applyQuorumSurvivorsFlag(new QuorumSurvivors(Map.of(cluster.clusterId(), "a")), "a");
     }
   }
 

@@ -41,13 +41,13 @@ class RevertGuardTest {
   })
   void comparesWhatAPeerRemembers(long peer, long boot, long index, boolean reverted, String why) {
     open();
-    guard.check(peer, AppliedProgress.newBuilder().setBootId(boot).setIndex(index).build());
+    guard.checkPeerReport(peer, AppliedProgress.newBuilder().setBootId(boot).setIndex(index).build());
     assertThat(faults).as(why).hasSize(reverted ? 1 : 0);
   }
 
   @Test
   void aResponseBeforeTheWalIsReadCountsAndOutlivesAPowerCut() {
-    guard.check(5, AppliedProgress.newBuilder().setBootId(1).setIndex(101).build());
+    guard.checkPeerReport(5, AppliedProgress.newBuilder().setBootId(1).setIndex(101).build());
     assertThat(faults).isEmpty();
 
     open();
@@ -60,6 +60,6 @@ class RevertGuardTest {
   }
 
   private void open() {
-    guard.open(new RevertGuard.Start(100, Set.of(REMOVED)), () -> 150);
+    guard.startChecking(new RevertGuard.Start(100, Set.of(REMOVED)), () -> 150);
   }
 }

@@ -34,7 +34,7 @@ class WalOwnerTest {
 
     void start() throws IOException {
       new WalOwner(both).check();
-      new WalOwner(both).mark(random);
+      new WalOwner(both).writeOwnerFiles(random);
     }
 
     void assertRefuses(Disk otherWal) {

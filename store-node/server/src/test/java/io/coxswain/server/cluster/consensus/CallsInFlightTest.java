@@ -168,7 +168,7 @@ class CallsInFlightTest {
     assertThat(rounds.completeRound(1)).containsExactly(a);
     assertThat(rounds.startRound(20)).isEqualTo(OptionalLong.of(2));
 
-    rounds.countSlow(520, 500);
+    rounds.countSlowRounds(520, 500);
     assertThat(rounds.startRound(520)).as("a slow round keeps its readers").isEmpty();
     rounds.retryRound(2);
     assertThat(rounds.startRound(520)).isEqualTo(OptionalLong.of(3));

@@ -88,7 +88,7 @@ class ConsensusLoopTest {
   @Test
   void callsWaitForALeaderAndGoThroughWithIt() {
     alone.desk.propose(RequestKind.PUT, PUT).isDone();
-    CompletableFuture<Void> read = alone.desk.linearizable();
+    CompletableFuture<Void> read = alone.desk.awaitReadIndex();
     alone.lane.turn();
     assertThat(alone.committed()).isEmpty();
 
@@ -104,7 +104,7 @@ class ConsensusLoopTest {
   void withoutALeaderCallsEndInEtcdsTimeout() {
     LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
     var write = member.desk.propose(RequestKind.PUT, PUT);
-    var read = member.desk.linearizable();
+    var read = member.desk.awaitReadIndex();
     member.lane.turn();
 
     for (int i = 0; i < 20; i++) {
@@ -319,6 +319,6 @@ class ConsensusLoopTest {
         .isEqualTo(WireError.REQUEST_TOO_LARGE);
     alone.desk.close();
     assertThat(error(alone.desk.propose(RequestKind.PUT, PUT))).isEqualTo(WireError.STOPPED);
-    assertThat(error(alone.desk.linearizable())).isEqualTo(WireError.STOPPED);
+    assertThat(error(alone.desk.awaitReadIndex())).isEqualTo(WireError.STOPPED);
   }
 }

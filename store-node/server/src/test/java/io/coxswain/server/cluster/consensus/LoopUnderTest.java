@@ -142,10 +142,10 @@ final class LoopUnderTest {
     public void onInput(Input input, long nowNanos) {}
 
     @Override
-    public void onRole(Ready.RoleChange change, long nowNanos) {}
+    public void onRoleChange(Ready.RoleChange change, long nowNanos) {}
 
     @Override
-    public void onContactGap(long nanos) {}
+    public void onQuorumContactGap(long nanos) {}
 
     @Override
     public void onTermApplied(long term, long nowNanos) {}

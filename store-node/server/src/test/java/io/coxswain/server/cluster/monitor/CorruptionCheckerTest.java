@@ -206,17 +206,17 @@ class CorruptionCheckerTest {
   /// The other members: who is not in `answers` can't be reached.
   private final class Others implements PeerCalls {
     @Override
-    public CompletableFuture<Telemetry> telemetry(long member, Assessment assessment) {
+    public CompletableFuture<Telemetry> exchangeTelemetry(long member, Assessment assessment) {
       throw new AssertionError("only hashes are asked for");
     }
 
     @Override
-    public CompletableFuture<FeatureSupport> features(long member) {
+    public CompletableFuture<FeatureSupport> queryFeatureSupport(long member) {
       throw new AssertionError("only hashes are asked for");
     }
 
     @Override
-    public CompletableFuture<HashAnswer> hash(long member, long revision, Duration own) {
+    public CompletableFuture<HashAnswer> requestHash(long member, long revision, Duration own) {
       HashAnswer found = answers.get(member);
       return found == null
           ? CompletableFuture.failedFuture(new RequestFailed(WireError.NO_LEADER))
@@ -224,7 +224,7 @@ class CorruptionCheckerTest {
     }
 
     @Override
-    public CompletableFuture<Long> renew(long leader, long leaseId) {
+    public CompletableFuture<Long> renewLease(long leader, long leaseId) {
       throw new UnsupportedOperationException();
     }
 

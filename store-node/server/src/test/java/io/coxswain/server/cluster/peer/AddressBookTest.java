@@ -20,9 +20,9 @@ class AddressBookTest {
     book.update(5, Map.of(SELF, List.of(NEW), 2L, List.of(OLD)));
     assertThat(book.learnFrom(caller(2, 6, "http://new:2380"))).isTrue();
     assertThat(book.learnFrom(caller(3, 6, "http://new:2380"))).isTrue();
-    assertThat(book.others()).isEqualTo(Map.of(2L, List.of(NEW), 3L, List.of(NEW)));
+    assertThat(book.peerAddresses()).isEqualTo(Map.of(2L, List.of(NEW), 3L, List.of(NEW)));
     book.update(6, Map.of(2L, List.of(NEW)));
-    assertThat(book.others()).isEqualTo(Map.of(2L, List.of(NEW)));
+    assertThat(book.peerAddresses()).isEqualTo(Map.of(2L, List.of(NEW)));
   }
 
   @Test
@@ -38,7 +38,7 @@ class AddressBookTest {
   void nonsenseIsNotTakenIn() {
     assertThat(book.learnFrom(caller(2, 6))).isFalse();
     assertThat(book.learnFrom(caller(2, 6, "no url at all"))).isFalse();
-    assertThat(book.others()).isEmpty();
+    assertThat(book.peerAddresses()).isEmpty();
   }
 
   @Test
@@ -46,7 +46,7 @@ class AddressBookTest {
     for (int id = 2; id < 1000; id++) {
       book.learnFrom(caller(id, 6, "http://new:2380"));
     }
-    assertThat(book.others()).hasSizeLessThan(50);
+    assertThat(book.peerAddresses()).hasSizeLessThan(50);
   }
 
   @Test

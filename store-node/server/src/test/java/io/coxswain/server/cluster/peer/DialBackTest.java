@@ -74,7 +74,7 @@ class DialBackTest {
   }
 
   private void knowTwoAs(String host) {
-    one.transport.update(
+    one.transport.updateMembers(
         0, Map.of(2L, List.of(URI.create("http://%s:%d".formatted(host, two.port())))));
   }
 
@@ -183,7 +183,7 @@ class DialBackTest {
             .build()
             .start();
     open.add(proxied::shutdownNow);
-    one.transport.update(
+    one.transport.updateMembers(
         0, Map.of(2L, List.of(URI.create("http://127.0.0.1:" + proxied.getPort()))));
     assertThat(stated).succeedsWithin(PATIENCE).isEqualTo(ByteString.fromHex("7f000001"));
   }

@@ -116,7 +116,7 @@ class DialerTest {
         dialer.connect(
             URI.create("https://%s:%d".formatted(host, server.getPort())),
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.getPort()),
-            loops.bulk(),
+            loops.bulkLoop(),
             new ChannelInboundHandlerAdapter() {
               @Override
               public void userEventTriggered(ChannelHandlerContext context, Object event) {
@@ -130,7 +130,7 @@ class DialerTest {
 
   private void requireAnswer(String host, Optional<InetAddress> pinned, Status.Code answer) {
     URI address = URI.create("https://%s:%d".formatted(host, server.getPort()));
-    ManagedChannel channel = dialer.channel(address, () -> pinned, loops.bulk());
+    ManagedChannel channel = dialer.newChannel(address, () -> pinned, loops.bulkLoop());
     try {
       assertThatThrownBy(() ->
               PeerGrpc.newBlockingStub(channel)

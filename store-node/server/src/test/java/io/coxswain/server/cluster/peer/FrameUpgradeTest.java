@@ -145,7 +145,7 @@ class FrameUpgradeTest {
     PeerUnderTest two = member(2).listen();
     PeerUnderTest one = callerOf(two);
     assertThat(one.transport.send(append(9, 1 << 20))).isTrue();
-    one.transport.update(0, Map.of());
+    one.transport.updateMembers(0, Map.of());
     assertThat(two.await(Happening.Came.class).message()).isEqualTo(append(9, 1 << 20));
   }
 
@@ -171,7 +171,7 @@ class FrameUpgradeTest {
     Server proxy =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                GrpcConnection.negotiatedBy(grpc -> {
+                GrpcConnection.credentialsWithHandler(grpc -> {
                   connections.incrementAndGet();
                   return grpc.grpcHandler();
                 }))
@@ -181,7 +181,7 @@ class FrameUpgradeTest {
             .start();
     try {
       PeerUnderTest one = member(1);
-      one.transport.update(
+      one.transport.updateMembers(
           0, Map.of(2L, List.of(URI.create("http://127.0.0.1:" + proxy.getPort()))));
       one.await(Happening.Reachable.class);
       LinkFigures figures =

@@ -130,7 +130,7 @@ class HandshakeCausesTest {
     Server server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                GrpcConnection.negotiatedBy(grpc -> security.firstHandler(grpc.grpcHandler())))
+                GrpcConnection.credentialsWithHandler(grpc -> security.firstHandler(grpc.grpcHandler())))
             .build()
             .start();
     servers.add(server);
@@ -141,7 +141,7 @@ class HandshakeCausesTest {
     PeerSettings settings = PeerSettings.of(1 << 20, 0, new Deadlines(Duration.ofSeconds(10)));
     ManagedChannel channel =
         new Dialer(settings, Optional.of(caller))
-            .channel(URI.create("https://127.0.0.1:" + port), Optional::empty, loops.bulk());
+            .newChannel(URI.create("https://127.0.0.1:" + port), Optional::empty, loops.bulkLoop());
     try {
       return Status.fromThrowable(
           catchThrowable(() ->

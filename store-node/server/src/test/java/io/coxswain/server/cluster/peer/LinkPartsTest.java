@@ -75,21 +75,21 @@ class LinkPartsTest {
     LinkMeter meter = new LinkMeter(2, new StillClock(), LinkObserver.NONE, warmUp);
     meter.markUp(0, 71);
     meter.recordEcho(warmUp.toNanos() - 1, 900_000_000, false);
-    assertThat(meter.figures().samples()).isZero();
-    assertThat(meter.figures().rttMeanNanos()).isEqualTo(900_000_000);
+    assertThat(meter.linkStats().samples()).isZero();
+    assertThat(meter.linkStats().rttMeanNanos()).isEqualTo(900_000_000);
 
     for (int i = 0; i < 40; i++) {
       meter.recordEcho(warmUp.toNanos() + i, 1_000_000, false);
     }
     meter.markUp(warmUp.toNanos() + 40, 71);
     meter.recordEcho(warmUp.toNanos() + 40, 1_000_000, false);
-    assertThat(meter.figures().samples()).as("a reconnect makes nobody cold").isEqualTo(41);
-    assertThat(meter.figures().rttP999Nanos()).isBetween(900_000L, 1_100_000L);
-    assertThat(meter.figures().rttMeanNanos()).isLessThan(5_000_000);
+    assertThat(meter.linkStats().samples()).as("a reconnect makes nobody cold").isEqualTo(41);
+    assertThat(meter.linkStats().rttP999Nanos()).isBetween(900_000L, 1_100_000L);
+    assertThat(meter.linkStats().rttMeanNanos()).isLessThan(5_000_000);
 
     meter.markUp(warmUp.toNanos() + 41, 72);
     meter.recordEcho(warmUp.toNanos() + 42, 900_000_000, false);
-    assertThat(meter.figures().samples()).as("a new process does").isEqualTo(41);
+    assertThat(meter.linkStats().samples()).as("a new process does").isEqualTo(41);
   }
 
   @Test
@@ -103,12 +103,12 @@ class LinkPartsTest {
       meter.recordEcho(now, settling && i % 2 == 0 ? 1_700_000_000 : path, settling);
       meter.recordRetransmissions(now, settling ? 1 : 0);
     }
-    assertThat(meter.figures().telemetry().getDelays().getCount()).isZero();
-    assertThat(meter.figures().loss()).isZero();
+    assertThat(meter.linkStats().telemetry().getDelays().getCount()).isZero();
+    assertThat(meter.linkStats().loss()).isZero();
 
     meter.recordEcho(now, 601_000_000, false);
     meter.recordEcho(now, 1_000_000, false);
-    assertThat(meter.figures().telemetry().getDelays().getLongestMillis()).isEqualTo(600);
+    assertThat(meter.linkStats().telemetry().getDelays().getLongestMillis()).isEqualTo(600);
   }
 
   /// The distance follows a step only after ten seconds. Until then, every echo that waits for a CPU ends well above the old distance.

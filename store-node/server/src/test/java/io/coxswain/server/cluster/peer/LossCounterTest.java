@@ -9,7 +9,7 @@ class LossCounterTest {
   private final LossCounter counter = new LossCounter(0);
 
   private long inspect(long nowNanos, long retransmitted, long duplicates) {
-    return counter.confirm(kernel(retransmitted, duplicates), nowNanos);
+    return counter.confirmLosses(kernel(retransmitted, duplicates), nowNanos);
   }
 
   private static TcpInfo kernel(long retransmitted, long duplicates) {
@@ -57,7 +57,7 @@ class LossCounterTest {
 
   @Test
   void skippedRetransmissionsAreNotCounted() {
-    counter.skip(kernel(5, 1));
+    counter.ignorePastRetransmissions(kernel(5, 1));
     assertThat(inspect(10, 6, 1)).isZero();
     counter.recordEcho(11);
     assertThat(inspect(20, 6, 1)).isEqualTo(1);

@@ -92,13 +92,13 @@ class PeerTransportTest {
     PeerUnderTest one = member(1, 11);
     PeerUnderTest two = member(2, 22).listen();
     CompletableFuture<Void> nobodyHasCalled = new CompletableFuture<>();
-    two.transport.afterReads(() -> nobodyHasCalled.complete(null));
+    two.transport.runAfterPendingReads(() -> nobodyHasCalled.complete(null));
     assertThat(nobodyHasCalled).isCompleted();
 
     one.connectTo(two);
     awaitLinks(one, two);
     CompletableFuture<Void> read = new CompletableFuture<>();
-    two.transport.afterReads(() -> read.complete(null));
+    two.transport.runAfterPendingReads(() -> read.complete(null));
     assertThat(read).succeedsWithin(PATIENCE);
   }
 
@@ -107,7 +107,7 @@ class PeerTransportTest {
   void anAddressWithoutAHostDoesNotKeepTheOthersFromBeingDialled() throws Exception {
     PeerUnderTest one = member(1, 11);
     PeerUnderTest two = member(2, 22).listen();
-    one.transport.update(0, Map.of(2L, List.of(URI.create("unix://etcd"), two.address())));
+    one.transport.updateMembers(0, Map.of(2L, List.of(URI.create("unix://etcd"), two.address())));
     awaitLinks(one, two);
   }
 
@@ -122,7 +122,7 @@ class PeerTransportTest {
     for (int i = 1; i <= 300; i++) {
       assertThat(one.transport.send(append(i, 1000))).isTrue();
       if (i == 100) {
-        one.transport.update(1, Map.of(2L, List.of(two.address())));
+        one.transport.updateMembers(1, Map.of(2L, List.of(two.address())));
       }
       assertThat(two.await(Happening.Came.class).message()).isEqualTo(append(i, 1000));
     }
@@ -135,7 +135,7 @@ class PeerTransportTest {
     PeerUnderTest two = member(2, 22).listen();
     one.connectTo(two);
     awaitLinks(one, two);
-    one.transport.update(1, Map.of(2L, List.of(URI.create("http://127.0.0.1:1"))));
+    one.transport.updateMembers(1, Map.of(2L, List.of(URI.create("http://127.0.0.1:1"))));
     for (int i = 1; i <= 20; i++) {
       assertThat(one.transport.send(append(i, 10))).isTrue();
       two.await(Happening.Came.class);
@@ -147,7 +147,7 @@ class PeerTransportTest {
   void aCallerThatIsNotKnownYetIsAnswered() throws Exception {
     PeerUnderTest away = member(1, 11).listen();
     PeerUnderTest joined = member(2, 22).listen();
-    joined.transport.update(7, Map.of(1L, List.of(away.address()), 2L, List.of(joined.address())));
+    joined.transport.updateMembers(7, Map.of(1L, List.of(away.address()), 2L, List.of(joined.address())));
     away.await(Happening.Reachable.class);
     assertThat(away.transport.send(append(1, 10))).isTrue();
     joined.await(Happening.Came.class);
@@ -194,7 +194,7 @@ class PeerTransportTest {
       one.connectTo(two);
       one.await(Happening.Reachable.class);
       assertThat(one.transport.send(append(i, 10))).isTrue();
-      one.transport.update(0, Map.of());
+      one.transport.updateMembers(0, Map.of());
       assertThat(two.await(Happening.Came.class).message()).isEqualTo(append(i, 10));
     }
   }
@@ -240,7 +240,7 @@ class PeerTransportTest {
   void aMemberThatLooksForAnotherOneIsTurnedAway() throws Exception {
     PeerUnderTest one = member(1, 11);
     PeerUnderTest three = member(3, 33).listen();
-    one.transport.update(0, Map.of(2L, List.of(three.address())));
+    one.transport.updateMembers(0, Map.of(2L, List.of(three.address())));
     assertThatThrownBy(() ->
             one.transport
                 .forward(2, ForwardRequest.getDefaultInstance(), PATIENCE)
@@ -257,7 +257,7 @@ class PeerTransportTest {
     two.connectTo(one);
     one.connectTo(two);
     one.awaitFigures(2, figures -> figures.samples() > 0);
-    one.transport.update(1, Map.of());
+    one.transport.updateMembers(1, Map.of());
 
     PeerUnderTest restarted = member(1, 12);
     restarted.applied = 7;
@@ -328,11 +328,11 @@ class PeerTransportTest {
     RecallRequest question =
         RecallRequest.newBuilder().setClusterId(CLUSTER).setMemberId(1).build();
     RecallReply reply =
-        one.transport.recall(two.address(), question, PATIENCE).get(30, TimeUnit.SECONDS);
+        one.transport.queryMemberRecord(two.address(), question, PATIENCE).get(30, TimeUnit.SECONDS);
     assertThat(reply.getMemberId()).isEqualTo(2);
     RecallRequest foreign = question.toBuilder().setClusterId(5).build();
     assertThatThrownBy(
-            () -> one.transport.recall(two.address(), foreign, PATIENCE).get(30, TimeUnit.SECONDS))
+            () -> one.transport.queryMemberRecord(two.address(), foreign, PATIENCE).get(30, TimeUnit.SECONDS))
         .isInstanceOf(ExecutionException.class)
         .satisfies(failure ->
             assertThat(Status.fromThrowable(failure).getCode())

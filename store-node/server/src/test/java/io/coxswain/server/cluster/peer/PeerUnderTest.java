@@ -147,7 +147,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   void connectTo(PeerUnderTest other) {
-    transport.update(0, Map.of(other.id, List.of(other.address())));
+    transport.updateMembers(0, Map.of(other.id, List.of(other.address())));
   }
 
   /// Waits for a happening of this kind and throws away what came before it.
@@ -210,7 +210,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   @Override
-  public void onGone(long peer) {
+  public void onPeerExited(long peer) {
     happened.add(new Happening.Gone(peer));
   }
 
@@ -226,7 +226,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<RecallReply> onRecall(RecallRequest request) {
+  public CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request) {
     return CompletableFuture.completedFuture(
         RecallReply.newBuilder().setClusterId(request.getClusterId()).setMemberId(id).build());
   }

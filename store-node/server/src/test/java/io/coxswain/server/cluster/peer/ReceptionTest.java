@@ -42,7 +42,7 @@ class ReceptionTest {
 
   private Reception.Signs awaitSigns(Predicate<Reception.Signs> wanted) {
     while (true) {
-      Reception.Signs signs = requireNonNull(two.transport.takeSigns().get(1L));
+      Reception.Signs signs = requireNonNull(two.transport.drainPeerActivity().get(1L));
       if (wanted.test(signs)) {
         return signs;
       }

@@ -14,32 +14,32 @@ final class RecordingObserver implements LinkObserver {
   final Snapshots snapshots = new Snapshots();
 
   @Override
-  public void sent(long peer, int bytes) {
+  public void onSent(long peer, int bytes) {
     sentBytes.addAndGet(bytes);
   }
 
   @Override
-  public void received(long peer, int bytes) {
+  public void onReceived(long peer, int bytes) {
     receivedBytes.addAndGet(bytes);
   }
 
   @Override
-  public void dropped(long peer, int messages) {
+  public void onDropped(long peer, int messages) {
     dropped.addAndGet(messages);
   }
 
   @Override
-  public void roundTrip(long peer, long nanos) {
+  public void onRoundTrip(long peer, long nanos) {
     roundTrips.incrementAndGet();
   }
 
   @Override
-  public void disconnected(long peer) {
+  public void onDisconnected(long peer) {
     disconnects.incrementAndGet();
   }
 
   @Override
-  public void unreadable(long peer) {
+  public void onInvalidMessage(long peer) {
     unreadable.incrementAndGet();
   }
 
@@ -55,19 +55,19 @@ final class RecordingObserver implements LinkObserver {
     final ConcurrentHashMap<String, Long> ended = new ConcurrentHashMap<>();
 
     @Override
-    public void began(Way way, long peer) {
+    public void onTransferStarted(Way way, long peer) {
       running.incrementAndGet();
     }
 
     @Override
-    public void ended(Way way, long peer, boolean whole, long nanos) {
+    public void onTransferEnded(Way way, long peer, boolean whole, long nanos) {
       running.decrementAndGet();
       ended.merge(
           "%s by/to %d: %s".formatted(way, peer, whole ? "whole" : "broken"), 1L, Long::sum);
     }
 
     @Override
-    public void fileSynced(long nanos) {
+    public void onFileSynced(long nanos) {
       syncs.incrementAndGet();
     }
   }

@@ -237,7 +237,7 @@ class SnapshotTransferTest {
             .build()
             .start();
     try {
-      sender.transport.update(
+      sender.transport.updateMembers(
           0, Map.of(2L, List.of(URI.create("http://127.0.0.1:" + released.getPort()))));
       sender.transport.sendSnapshot(MESSAGE, "checkpoint").get(60, TimeUnit.SECONDS);
     } finally {

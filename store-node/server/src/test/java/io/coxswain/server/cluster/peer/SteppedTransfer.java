@@ -23,10 +23,10 @@ public final class SteppedTransfer {
       throws IOException {
     this.departing = new DepartingSnapshot(from, source);
     SnapshotStaging staging = new SnapshotStaging(to, target);
-    for (List<RetainedFile> page = staging.listAfter("");
+    for (List<RetainedFile> page = staging.listRetainedFilesAfter("");
         !page.isEmpty();
-        page = staging.listAfter(page.getLast().getName())) {
-      departing.skipMatching(page);
+        page = staging.listRetainedFilesAfter(page.getLast().getName())) {
+      departing.skipRetainedPrefixes(page);
     }
     SnapshotHead head = MessageEncoder.encode(message).addAllFiles(departing.files()).build();
     this.arriving = new ArrivingSnapshot(to, Disk.File::sync, staging, head);
@@ -40,7 +40,7 @@ public final class SteppedTransfer {
   /// Moves the next chunk; false if all are there, complete and on disk.
   public boolean step(int bytesMax) throws IOException {
     if (!departing.hasNext()) {
-      arriving.complete(departing.tail());
+      arriving.complete(departing.checksumTrailer());
       return false;
     }
     var chunk = departing.next(bytesMax);

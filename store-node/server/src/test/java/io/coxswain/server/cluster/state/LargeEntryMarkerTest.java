@@ -57,7 +57,7 @@ class LargeEntryMarkerTest {
 
   @Test
   void anEntryIsNamedOnlyAfterItHasFailedAloneAndIsStillRetried() throws IOException {
-    new LargeEntryMarker(disk).started(LOG.get(2));
+    new LargeEntryMarker(disk).onEntryStarted(LOG.get(2));
 
     assertThatThrownBy(() -> start(false)).isInstanceOf(OutOfMemoryError.class);
     assertThat(groups).containsExactly(List.of(1L, 2L), List.of(LARGE));
@@ -78,7 +78,7 @@ class LargeEntryMarkerTest {
 
   @Test
   void aMemberThatWasOnlyKilledNamesNoEntry() throws IOException {
-    new LargeEntryMarker(disk).started(LOG.get(2));
+    new LargeEntryMarker(disk).onEntryStarted(LOG.get(2));
 
     start(true);
 
@@ -89,8 +89,8 @@ class LargeEntryMarkerTest {
   @Test
   void aFinishedEntryIsNotRetried() {
     LargeEntryMarker marker = new LargeEntryMarker(disk);
-    marker.started(LOG.get(2));
-    marker.finished();
+    marker.onEntryStarted(LOG.get(2));
+    marker.onGroupFinished();
 
     start(false);
 
@@ -99,7 +99,7 @@ class LargeEntryMarkerTest {
 
   @Test
   void aLogWithAnotherEntryAtThatIndexIsNotApplied() throws IOException {
-    new LargeEntryMarker(disk).started(new Entry(1, LARGE, new Payload.Empty()));
+    new LargeEntryMarker(disk).onEntryStarted(new Entry(1, LARGE, new Payload.Empty()));
 
     start(false);
 
@@ -109,7 +109,7 @@ class LargeEntryMarkerTest {
 
   @Test
   void aDamagedFileIsDropped() throws IOException {
-    new LargeEntryMarker(disk).started(LOG.get(2));
+    new LargeEntryMarker(disk).onEntryStarted(LOG.get(2));
     disk.flipBits(DataLayout.MEMBER + "/applying", 0, 1);
 
     start(false);
@@ -128,7 +128,7 @@ class LargeEntryMarkerTest {
   /// Starts a member whose state was not flushed.
   private void start(boolean enoughMemory) {
     LargeEntryMarker marker = new LargeEntryMarker(disk);
-    marker.retry(
+    marker.retryMarkedEntry(
         new StateMachine() {
           private long index;
 
@@ -141,12 +141,12 @@ class LargeEntryMarkerTest {
           @Override
           public List<Outcome> apply(List<Entry> group) {
             groups.add(group.stream().map(Entry::index).toList());
-            marker.started(group.getLast());
+            marker.onEntryStarted(group.getLast());
             if (group.getLast().index() == LARGE && !enoughMemory) {
               throw new OutOfMemoryError();
             }
             index = group.getLast().index();
-            marker.finished();
+            marker.onGroupFinished();
             return group.stream().<Outcome>map(_ -> new Outcome.Silent()).toList();
           }
 

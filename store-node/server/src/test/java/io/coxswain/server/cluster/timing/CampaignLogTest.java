@@ -36,11 +36,11 @@ class CampaignLogTest {
             "gone", new Input.PeerGone(1),
             "order", new Input.Receive(new Message.TimeoutNow(1, 2, 2)));
     CampaignLog log = new CampaignLog((_, _) -> pauseSeconds * SECOND);
-    log.onRole(new Ready.RoleChange(RoleKind.FOLLOWER, 2, 1), 0);
+    log.onRoleChange(new Ready.RoleChange(RoleKind.FOLLOWER, 2, 1), 0);
 
     Stream.of(heard.split(" ", -1)).map(inputs::get).forEach(input -> log.onInput(input, SECOND));
-    log.onRole(new Ready.RoleChange(RoleKind.CANDIDATE, 3, MemberId.NONE), 3 * SECOND);
-    log.onRole(new Ready.RoleChange(RoleKind.LEADER, 3, 2), 3 * SECOND);
+    log.onRoleChange(new Ready.RoleChange(RoleKind.CANDIDATE, 3, MemberId.NONE), 3 * SECOND);
+    log.onRoleChange(new Ready.RoleChange(RoleKind.LEADER, 3, 2), 3 * SECOND);
 
     assertThat(log.campaigns(3 * SECOND)).extracting(Campaign::getTrigger).containsExactly(trigger);
   }

@@ -9,8 +9,8 @@ class DeadlinesTest {
   @Test
   void waitsForWorkOnAllDataGrowWithIt() {
     Deadlines lan = new Deadlines(Duration.ofSeconds(1));
-    assertThat(lan.snapshotCheck(1000)).isEqualTo(lan.snapshotIdleTimeout());
-    assertThat(lan.snapshotCheck(20L << 30)).isGreaterThan(Duration.ofMinutes(30));
-    assertThat(lan.hash(2, Duration.ofMinutes(2))).isGreaterThan(Duration.ofMinutes(8));
+    assertThat(lan.snapshotVerifyTimeout(1000)).isEqualTo(lan.snapshotIdleTimeout());
+    assertThat(lan.snapshotVerifyTimeout(20L << 30)).isGreaterThan(Duration.ofMinutes(30));
+    assertThat(lan.hashTimeout(2, Duration.ofMinutes(2))).isGreaterThan(Duration.ofMinutes(8));
   }
 }

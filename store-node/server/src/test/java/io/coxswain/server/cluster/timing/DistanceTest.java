@@ -32,7 +32,7 @@ class DistanceTest {
         distance.recordKernelRtt(nowNanos, nanos(kernelMinimum), nanos(kernelSmoothed));
       }
     }
-    return distance.nanos().orElseThrow() / 1e6;
+    return distance.roundTripNanos().orElseThrow() / 1e6;
   }
 
   private static long nanos(double millis) {
@@ -81,6 +81,6 @@ class DistanceTest {
     for (int late = 30_000; late > 0; late -= 500) {
       distance.recordEcho(nowNanos, nanos(late));
     }
-    assertThat(distance.nanos()).hasValue(nanos(1));
+    assertThat(distance.roundTripNanos()).hasValue(nanos(1));
   }
 }

@@ -73,7 +73,7 @@ class DistancesIT {
           new LinkMeasurement(
               NAMES.get(i % 3),
               NAMES.get((i + 1 + i / 3) % 3),
-              links.get(i).nanos().orElseThrow() / 1e6));
+              links.get(i).roundTripNanos().orElseThrow() / 1e6));
     }
     return new Measurements(
         Optional.of("a"), Set.copyOf(NAMES), Set.of(), measured, List.of(), 2, false);

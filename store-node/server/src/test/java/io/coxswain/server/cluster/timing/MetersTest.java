@@ -22,8 +22,8 @@ class MetersTest {
       wakeLate(meter, 400 * MILLI);
     }
     // Four wakings of 24 004, but 1.6 s of 421.6 s: well within the 99.9th percentile by time.
-    assertThat(meter.figures().p999Nanos()).isEqualTo(400 * MILLI);
-    assertThat(meter.figures().p50Nanos()).isLessThan(MILLI);
+    assertThat(meter.pauseStats().p999Nanos()).isEqualTo(400 * MILLI);
+    assertThat(meter.pauseStats().p50Nanos()).isLessThan(MILLI);
     assertThat(meter.peaks(clock.nanoTime()).getRecurringMillis()).isEqualTo(400);
   }
 
@@ -31,8 +31,8 @@ class MetersTest {
   void theTimeItTakesToStartIsNoPause() {
     PauseMonitor meter = new PauseMonitor(clock, _ -> new byte[0]);
     clock.advanceSeconds(2);
-    assertThat(meter.wake()).isZero();
-    assertThat(meter.figures().maxNanos()).isZero();
+    assertThat(meter.recordWakeUp()).isZero();
+    assertThat(meter.pauseStats().maxNanos()).isZero();
   }
 
   @Test
@@ -44,11 +44,11 @@ class MetersTest {
       wakeLate(meter, 950 * MILLI);
       wakeLate(meter, 0);
     }
-    log.onGapEnded(clock.nanoTime(), 2900 * MILLI);
+    log.onQuorumResponse(clock.nanoTime(), 2900 * MILLI);
     for (int i = 0; i < 300; i++) {
       wakeLate(meter, 0);
     }
-    log.onGapEnded(clock.nanoTime(), 1000 * MILLI);
+    log.onQuorumResponse(clock.nanoTime(), 1000 * MILLI);
 
     assertThat(log.stalls(clock.nanoTime()))
         .extracting(WriteStall::getKind)
@@ -75,7 +75,7 @@ class MetersTest {
 
   private void wakeLate(PauseMonitor meter, long nanos) {
     clock.advanceNanos(meter.nextDeadlineNanos() - clock.nanoTime() + nanos);
-    assertThat(meter.wake()).isEqualTo(nanos);
+    assertThat(meter.recordWakeUp()).isEqualTo(nanos);
   }
 
   @Test
@@ -94,7 +94,7 @@ class MetersTest {
     assertThat(meter.oldestUnsyncedNanos()).isZero();
 
     meter.recordFsync(5 * MILLI);
-    assertThat(meter.figures().maxNanos()).isEqualTo(5 * MILLI);
+    assertThat(meter.fsyncStats().maxNanos()).isEqualTo(5 * MILLI);
   }
 
   @Test
@@ -130,14 +130,14 @@ class MetersTest {
       meter.observe(gap * MILLI);
     }
     assertThat(meter.currentGapNanos()).isEqualTo(200 * MILLI);
-    assertThat(meter.figures().samples()).isEqualTo(2);
-    assertThat(meter.figures().maxNanos()).isEqualTo(110 * MILLI);
+    assertThat(meter.peakStats().samples()).isEqualTo(2);
+    assertThat(meter.peakStats().maxNanos()).isEqualTo(110 * MILLI);
 
     meter.onLeadershipLost(); // deposed: the gap that did it is a peak
-    assertThat(meter.figures().samples()).isEqualTo(3);
-    assertThat(meter.figures().maxNanos()).isEqualTo(200 * MILLI);
+    assertThat(meter.peakStats().samples()).isEqualTo(3);
+    assertThat(meter.peakStats().maxNanos()).isEqualTo(200 * MILLI);
     assertThat(meter.currentGapNanos()).isZero();
     meter.onLeadershipLost();
-    assertThat(meter.figures().samples()).isEqualTo(3);
+    assertThat(meter.peakStats().samples()).isEqualTo(3);
   }
 }

@@ -28,10 +28,10 @@ class RunQueueMeterTest {
     for (int i = 0; i < 1000; i++) {
       wake(10, 10);
     }
-    assertThat(meter.share()).isCloseTo(0.5, within(0.01));
+    assertThat(meter.cpuWaitShare()).isCloseTo(0.5, within(0.01));
     wake(300, 300);
     wake(2000, 0);
-    assertThat(meter.waits(nowNanos).orElseThrow().getLongestMillis()).isEqualTo(300);
+    assertThat(meter.cpuWaitPeaks(nowNanos).orElseThrow().getLongestMillis()).isEqualTo(300);
   }
 
   @Test
@@ -40,7 +40,7 @@ class RunQueueMeterTest {
       wake(990, 990);
       wake(990, 490);
     }
-    assertThat(meter.share()).isCloseTo(0.74, within(0.02));
+    assertThat(meter.cpuWaitShare()).isCloseTo(0.74, within(0.02));
     assertThat(meter.stoppedShare()).isCloseTo(0.25, within(0.02));
   }
 
@@ -67,9 +67,9 @@ class RunQueueMeterTest {
     meter.setSettling(true);
     wake(0, 0);
     wake(300, 300);
-    assertThat(meter.waits(nowNanos).orElseThrow().getCount()).isOne();
+    assertThat(meter.cpuWaitPeaks(nowNanos).orElseThrow().getCount()).isOne();
     meter.setSettling(false);
-    assertThat(meter.waits(nowNanos).orElseThrow().getCount()).isZero();
+    assertThat(meter.cpuWaitPeaks(nowNanos).orElseThrow().getCount()).isZero();
   }
 
   @ParameterizedTest
@@ -77,13 +77,13 @@ class RunQueueMeterTest {
   void aKernelWithoutStatisticsGivesNoEvidence(String text) {
     RunQueueMeter blind = new RunQueueMeter(_ -> text.getBytes(US_ASCII));
     blind.onWakeUp(0, 0);
-    assertThat(blind.waits(0)).isEmpty();
+    assertThat(blind.cpuWaitPeaks(0)).isEmpty();
   }
 
   @Test
   void readsTheStatisticsOfThisKernel() {
     RunQueueMeter real = new RunQueueMeter(new SystemFiles());
     real.onWakeUp(0, 0);
-    assertThat(real.waits(0)).isPresent();
+    assertThat(real.cpuWaitPeaks(0)).isPresent();
   }
 }

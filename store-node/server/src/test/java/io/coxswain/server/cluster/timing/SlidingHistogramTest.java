@@ -16,7 +16,7 @@ class SlidingHistogramTest {
 
   @Test
   void nothingIsKnownWithoutSamples() {
-    assertThat(SlidingHistogram.ofAnHour(clock).figures()).isEqualTo(Figures.NONE);
+    assertThat(SlidingHistogram.withOneHourWindow(clock).summarize()).isEqualTo(Figures.NONE);
   }
 
   /// Against sorted numbers, over eleven orders of magnitude.
@@ -25,13 +25,13 @@ class SlidingHistogramTest {
   void percentilesAreRoundedUpByAtMostASixteenth(long seed) {
     Random random = new Random(seed);
     long[] durations = new long[10_000];
-    SlidingHistogram histogram = SlidingHistogram.ofAnHour(clock);
+    SlidingHistogram histogram = SlidingHistogram.withOneHourWindow(clock);
     for (int i = 0; i < durations.length; i++) {
       durations[i] = (long) Math.exp(random.nextDouble() * Math.log(1e11));
       histogram.record(durations[i]);
     }
     Arrays.sort(durations);
-    Figures figures = histogram.figures();
+    Figures figures = histogram.summarize();
     assertThat(figures.samples()).isEqualTo(10_000);
     assertThat(figures.maxNanos()).isEqualTo(durations[9_999]);
     assertThat(figures.secondLongestNanos()).isEqualTo(durations[9_998]);
@@ -51,12 +51,12 @@ class SlidingHistogramTest {
     clock.advanceSeconds(10);
     histogram.record(3000);
     clock.advanceSeconds(19);
-    assertThat(histogram.figures().maxNanos()).isEqualTo(5000);
-    assertThat(histogram.figures(1).samples()).isZero();
+    assertThat(histogram.summarize().maxNanos()).isEqualTo(5000);
+    assertThat(histogram.summarize(1).samples()).isZero();
     clock.advanceSeconds(1);
-    assertThat(histogram.figures().maxNanos()).isEqualTo(3000);
+    assertThat(histogram.summarize().maxNanos()).isEqualTo(3000);
     clock.advanceSeconds(10);
-    assertThat(histogram.figures().samples()).isZero();
+    assertThat(histogram.summarize().samples()).isZero();
   }
 
   @Test
@@ -64,17 +64,17 @@ class SlidingHistogramTest {
     SlidingHistogram histogram = new SlidingHistogram(clock, SECOND, 3);
     histogram.record(5000);
     clock.advanceSeconds(1_000_000_000);
-    assertThat(histogram.figures()).isEqualTo(Figures.NONE);
+    assertThat(histogram.summarize()).isEqualTo(Figures.NONE);
     histogram.record(70);
-    assertThat(histogram.figures().samples()).isEqualTo(1);
+    assertThat(histogram.summarize().samples()).isEqualTo(1);
   }
 
   @Test
   void outlandishDurationsAreCountedToo() {
-    SlidingHistogram histogram = SlidingHistogram.ofAnHour(clock);
+    SlidingHistogram histogram = SlidingHistogram.withOneHourWindow(clock);
     histogram.record(-5);
     histogram.record(Long.MAX_VALUE);
-    assertThat(histogram.figures().maxNanos()).isEqualTo(Long.MAX_VALUE);
-    assertThat(histogram.figures().p999Nanos()).isEqualTo(Long.MAX_VALUE);
+    assertThat(histogram.summarize().maxNanos()).isEqualTo(Long.MAX_VALUE);
+    assertThat(histogram.summarize().p999Nanos()).isEqualTo(Long.MAX_VALUE);
   }
 }

@@ -19,10 +19,10 @@ class StallLogTest {
 
   @Test
   void aGapIsAPauseIfTheLeaderWasNotRunningForMostOfIt() {
-    log.onGapEnded(1000 * MILLI, 100 * MILLI);
-    log.onGapEnded(2000 * MILLI, 400 * MILLI);
+    log.onQuorumResponse(1000 * MILLI, 100 * MILLI);
+    log.onQuorumResponse(2000 * MILLI, 400 * MILLI);
     pauseMillis = 390;
-    log.onGapEnded(4000 * MILLI, 400 * MILLI);
+    log.onQuorumResponse(4000 * MILLI, 400 * MILLI);
 
     assertThat(stalls(5000)).containsExactly("LEADER_PAUSE 400", "QUORUM_GAP 400");
     assertThat(stalls(40_000)).isEmpty();
@@ -31,8 +31,8 @@ class StallLogTest {
   @Test
   void aPauseThatDeposesTheLeaderIsOneStall() {
     pauseMillis = 900;
-    log.onGapEnded(1900 * MILLI, 900 * MILLI);
-    log.onContact(1900 * MILLI, 900 * MILLI);
+    log.onQuorumResponse(1900 * MILLI, 900 * MILLI);
+    log.onFollowerResponse(1900 * MILLI, 900 * MILLI);
     role(RoleKind.FOLLOWER, 3, OTHER, 1905);
 
     assertThat(stalls(2000)).containsExactly("LEADER_PAUSE 905");
@@ -40,7 +40,7 @@ class StallLogTest {
 
   @Test
   void aRunningLeaderIsCutOffUntilItLearnsOfTheNext() {
-    log.onContact(1000 * MILLI, 0);
+    log.onFollowerResponse(1000 * MILLI, 0);
     role(RoleKind.FOLLOWER, 2, MemberId.NONE, 3000);
     role(RoleKind.FOLLOWER, 3, OTHER, 6000);
 
@@ -50,7 +50,7 @@ class StallLogTest {
   @Test
   void aLeaderThatIsElectedAgainHadAQuorumGapAndMeasuresTheElection() {
     role(RoleKind.LEADER, 2, SELF, 0);
-    log.onContact(1000 * MILLI, 0);
+    log.onFollowerResponse(1000 * MILLI, 0);
     role(RoleKind.FOLLOWER, 2, MemberId.NONE, 3000);
     role(RoleKind.PRE_CANDIDATE, 2, MemberId.NONE, 3300);
     role(RoleKind.LEADER, 3, SELF, 3320);
@@ -64,14 +64,14 @@ class StallLogTest {
     role(RoleKind.PRE_CANDIDATE, 1, MemberId.NONE, 0);
     role(RoleKind.LEADER, 2, SELF, 9000);
     log.onTermApplied(2, 9010 * MILLI);
-    log.onContact(10_000 * MILLI, 0);
+    log.onFollowerResponse(10_000 * MILLI, 0);
     role(RoleKind.FOLLOWER, 3, OTHER, 10_020);
 
     assertThat(stalls(11_000)).isEmpty();
   }
 
   private void role(RoleKind role, long term, long leader, long atMillis) {
-    log.onRole(new Ready.RoleChange(role, term, leader), atMillis * MILLI);
+    log.onRoleChange(new Ready.RoleChange(role, term, leader), atMillis * MILLI);
   }
 
   private List<String> stalls(long atMillis) {

@@ -232,7 +232,7 @@ public final class FakeMember
   }
 
   @Override
-  public CompletableFuture<Void> linearizable() {
+  public CompletableFuture<Void> awaitReadIndex() {
     readAsked.complete(null);
     return readable;
   }
@@ -243,7 +243,7 @@ public final class FakeMember
   }
 
   @Override
-  public ReadCost cost(RangeQuery query, ReadCost max) {
+  public ReadCost estimateCost(RangeQuery query, ReadCost max) {
     return costOf(keys.inRange(query), max);
   }
 
@@ -293,7 +293,7 @@ public final class FakeMember
   }
 
   @Override
-  public CompletableFuture<Void> visit(Visitor visitor) {
+  public CompletableFuture<Void> visitWatchers(Visitor visitor) {
     throw new UnsupportedOperationException("watchers are counted on real members");
   }
 
@@ -436,7 +436,7 @@ public final class FakeMember
   }
 
   @Override
-  public CompletableFuture<Void> caughtUp() {
+  public CompletableFuture<Void> whenCaughtUp() {
     return caughtUp;
   }
 
@@ -461,7 +461,7 @@ public final class FakeMember
   }
 
   @Override
-  public long leasesOf(Tenant tenant) {
+  public long leaseCountOf(Tenant tenant) {
     return leaseIds.size();
   }
 
@@ -476,7 +476,7 @@ public final class FakeMember
   }
 
   @Override
-  public boolean diskIsLow() {
+  public boolean isDiskSpaceLow() {
     return diskLow;
   }
 

@@ -37,7 +37,7 @@ class WaitingCallsTest {
         new LockGrpc.LockImplBase() {
           @Override
           public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-            calls.serve(
+            calls.serveShortCall(
                 client,
                 (_, _) -> {
                   throw new OutOfMemoryError("no direct memory");

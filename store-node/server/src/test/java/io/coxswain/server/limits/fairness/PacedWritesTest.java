@@ -24,20 +24,20 @@ class PacedWritesTest {
   @Test
   void aUsersFlowsTakeTurnsWithinItsAllowanceAndOtherUsersPass() {
     pacing.allow(NOISY, 1);
-    assertThat(writes.tryPass(NOISY, WriteCost.REQUEST)).isTrue();
-    assertThat(writes.tryPass(NOISY, WriteCost.REQUEST)).isFalse();
+    assertThat(writes.tryAdmit(NOISY, WriteCost.REQUEST)).isTrue();
+    assertThat(writes.tryAdmit(NOISY, WriteCost.REQUEST)).isFalse();
     var waiting = List.of(enqueue("events"), enqueue("events"), enqueue("leases"));
-    assertThat(writes.tryPass(Holder.user("quiet"), WriteCost.REQUEST)).isTrue();
+    assertThat(writes.tryAdmit(Holder.user("quiet"), WriteCost.REQUEST)).isTrue();
 
     pacing.allow(NOISY, 2);
-    assertThat(writes.tryPass(NOISY, WriteCost.REQUEST)).as("overtakes the queue").isFalse();
-    writes.release();
+    assertThat(writes.tryAdmit(NOISY, WriteCost.REQUEST)).as("overtakes the queue").isFalse();
+    writes.releaseAllowedWrites();
     assertThat(waiting).map(CompletableFuture::isDone).containsExactly(true, false, true);
 
     pacing.stop();
-    writes.release();
+    writes.releaseAllowedWrites();
     assertThat(waiting.get(1)).isCompleted();
-    assertThat(writes.tryPass(NOISY, WriteCost.REQUEST)).isTrue();
+    assertThat(writes.tryAdmit(NOISY, WriteCost.REQUEST)).isTrue();
   }
 
   @Test
@@ -48,7 +48,7 @@ class PacedWritesTest {
     pacing.allow(NOISY, 1);
     clock.advanceNanos(WriteScheduler.WAIT_MAX.toNanos());
 
-    writes.release();
+    writes.releaseAllowedWrites();
 
     assertThat(next).isCompleted();
     assertThat(overdue.exceptionNow()).hasMessage(WireError.TOO_MANY_REQUESTS.text());

@@ -69,7 +69,7 @@ class SharedLogTest {
           };
       var _ =
           ticket
-              .admitted()
+              .whenAdmitted()
               .thenRun(() -> {
                 long committed = now + roundTrip + random.nextLong(roundTrip / 10);
                 logFreeAt = Math.max(logFreeAt, committed) + size * NANOS_PER_WRITE;

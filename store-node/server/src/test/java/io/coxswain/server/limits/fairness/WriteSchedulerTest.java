@@ -30,11 +30,11 @@ class WriteSchedulerTest {
 
     cancelled.cancel();
     cancelled.release(false);
-    assertThat(next.admitted()).isNotDone();
+    assertThat(next.whenAdmitted()).isNotDone();
     running.release(true);
 
-    assertThat(cancelled.admitted()).isCompletedExceptionally();
-    assertThat(next.admitted()).isCompleted();
+    assertThat(cancelled.whenAdmitted()).isCompletedExceptionally();
+    assertThat(next.whenAdmitted()).isCompleted();
     assertThat(scheduler.queueLength()).isZero();
   }
 
@@ -42,20 +42,20 @@ class WriteSchedulerTest {
   void cancellingAProposedWriteFreesNoRoom() {
     large("a").cancel();
 
-    assertThat(large("a").admitted()).isNotDone();
+    assertThat(large("a").whenAdmitted()).isNotDone();
   }
 
   @Test
   void onlyAFewSmallWritesOfDifferentFlowsBypassAFullWindow() {
     large("a");
-    assertThat(small("b").admitted()).isCompleted();
-    assertThat(small("b").admitted()).isNotDone();
+    assertThat(small("b").whenAdmitted()).isCompleted();
+    assertThat(small("b").whenAdmitted()).isNotDone();
 
     List<Ticket> others = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       others.add(small("connection " + i));
     }
-    assertThat(others).filteredOn(each -> each.admitted().isDone()).hasSize(7);
+    assertThat(others).filteredOn(each -> each.whenAdmitted().isDone()).hasSize(7);
   }
 
   @Test
@@ -65,12 +65,12 @@ class WriteSchedulerTest {
     clock.advanceNanos(WriteScheduler.WAIT_MAX.minusSeconds(1).toNanos());
     small("b").release(true);
     scheduler.tick();
-    assertThat(waiting.admitted()).isNotDone();
+    assertThat(waiting.whenAdmitted()).isNotDone();
 
     clock.advanceNanos(Duration.ofSeconds(1).toNanos());
     scheduler.tick();
 
-    assertThat(waiting.admitted().exceptionNow()).hasMessage(WireError.TOO_MANY_REQUESTS.text());
+    assertThat(waiting.whenAdmitted().exceptionNow()).hasMessage(WireError.TOO_MANY_REQUESTS.text());
   }
 
   @Test
@@ -81,6 +81,6 @@ class WriteSchedulerTest {
     clock.advanceNanos(WriteScheduler.WAIT_MAX.toNanos());
     scheduler.tick();
 
-    assertThat(waiting.admitted().exceptionNow()).hasMessage(WireError.TIMEOUT.text());
+    assertThat(waiting.whenAdmitted().exceptionNow()).hasMessage(WireError.TIMEOUT.text());
   }
 }

@@ -13,7 +13,7 @@ class FairPoolTest {
   private final List<String> evicted = new ArrayList<>();
 
   private boolean take(String user, long size) {
-    return pool.open(Holder.user(user), () -> evicted.add(user + size)).tryResize(size);
+    return pool.newReservation(Holder.user(user), () -> evicted.add(user + size)).tryResize(size);
   }
 
   @Test
@@ -45,7 +45,7 @@ class FairPoolTest {
 
   @Test
   void anEvictedReservationCannotGrowOrBeReleasedTwice() {
-    FairPool.Reservation all = pool.open(Holder.ANONYMOUS, () -> {});
+    FairPool.Reservation all = pool.newReservation(Holder.ANONYMOUS, () -> {});
     assertThat(all.tryResize(100) && take("b", 1)).isTrue();
 
     assertThat(all.tryResize(1)).isFalse();
@@ -65,7 +65,7 @@ class FairPoolTest {
   @Test
   void aHolderWithinAnEqualShareIsNeverRejectedOrEvicted() {
     Random random = new Random(1);
-    FairPool.Reservation quiet = pool.open(Holder.user("quiet"), () -> evicted.add("quiet"));
+    FairPool.Reservation quiet = pool.newReservation(Holder.user("quiet"), () -> evicted.add("quiet"));
     for (int i = 0; i < 5000; i++) {
       var _ = take("flood" + random.nextInt(3), 1 + random.nextInt(40));
       assertThat(quiet.tryResize(random.nextInt(26))).isTrue();

@@ -16,9 +16,9 @@ class HoldingsTest {
       for (int change = random.nextInt(20); change > 0; change--) {
         int item = random.nextInt(sizes.length);
         sizes[item] = random.nextBoolean() ? 0 : random.nextInt(100);
-        holdings.set(Holder.connection(item), item, sizes[item]);
+        holdings.setItemSize(Holder.connection(item), item, sizes[item]);
       }
-      assertThat(holdings.itemsOfLargestAbove(0).stream().mapToLong(item -> sizes[item]).sum())
+      assertThat(holdings.itemsOfLargestHolderAbove(0).stream().mapToLong(item -> sizes[item]).sum())
           .isEqualTo(Arrays.stream(sizes).max().orElseThrow());
     }
   }

@@ -38,7 +38,7 @@ class MemoryPlanTest {
   @Test
   void onlyLimitsBelow342MibAreOvercommitted() {
     for (long limit = 64; limit <= 16_384; limit++) {
-      assertThat(MemoryPlan.forLimit(limit).neededBytes() > limit * MIB)
+      assertThat(MemoryPlan.forLimit(limit).peakProcessBytes() > limit * MIB)
           .as("%d MiB", limit)
           .isEqualTo(limit < 342);
     }

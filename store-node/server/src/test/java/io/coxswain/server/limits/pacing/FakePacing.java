@@ -18,7 +18,7 @@ public final class FakePacing implements Pacing {
   }
 
   @Override
-  public boolean isShared() {
+  public boolean hasCompetingUsers() {
     return isPacing();
   }
 
@@ -38,7 +38,7 @@ public final class FakePacing implements Pacing {
   }
 
   @Override
-  public void run(Holder holder, Work work, Runnable task) {
+  public void runAndCharge(Holder holder, Work work, Runnable task) {
     charge(holder, work, 1);
     task.run();
   }

@@ -71,6 +71,6 @@ class TenantRulesTest {
   }
 
   private static String conflict(List<Tenant> existing, Tenant.Builder tenant) {
-    return TenantRules.conflict(existing, tenant.build()).orElse("");
+    return TenantRules.findConflict(existing, tenant.build()).orElse("");
   }
 }

@@ -31,7 +31,7 @@ class TenantsTest {
               .sorted(Comparator.comparingInt(tenant -> -longestPrefix(tenant, key)))
               .toList();
 
-      assertThat(tenants.covering(key)).isEqualTo(expected);
+      assertThat(tenants.tenantsOfKey(key)).isEqualTo(expected);
       assertThat(tenants.all())
           .allSatisfy(tenant ->
               assertThat(Tenants.rangesOf(tenant))

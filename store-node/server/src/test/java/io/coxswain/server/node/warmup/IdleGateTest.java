@@ -44,7 +44,7 @@ class IdleGateTest {
 
   private Verdict after(int millis, double idleShare, int requestsPerSecond) {
     pass(millis, idleShare, requestsPerSecond);
-    return gate.check(nowNanos);
+    return gate.currentVerdict(nowNanos);
   }
 
   @Test

@@ -152,7 +152,7 @@ public final class ChurnClient {
           member ->
               member
                   .requests()
-                  .linearizable()
+                  .awaitReadIndex()
                   .thenApply(_ -> member.state().range(RangeQuery.ofKey(key))),
           (found, _) -> {
             if (found == null) {

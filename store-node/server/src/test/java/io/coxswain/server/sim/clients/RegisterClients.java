@@ -77,7 +77,7 @@ final class RegisterClients {
 
   private static CompletableFuture<RangeAnswer> read(MemberCore.Running member, String register) {
     RangeQuery query = RangeQuery.ofKey(ByteString.copyFromUtf8(register));
-    return member.requests().linearizable().thenApply(_ -> member.state().range(query));
+    return member.requests().awaitReadIndex().thenApply(_ -> member.state().range(query));
   }
 
   /// The number that a register holds, 0 if there is none.

@@ -44,10 +44,10 @@ public final class TenantClient {
   public void check() {
     for (MemberCore.Running member : cluster.running()) {
       TenantSpace space = member.state().tenantSpace();
-      if (space.tenants().named(ALL.getName()).isPresent() && !space.isCounting()) {
+      if (space.tenants().findByName(ALL.getName()).isPresent() && !space.isCountingHistory()) {
         assertThat(space.usageOf(ALL).keys())
             .as("keys of a tenant")
-            .isEqualTo(member.state().keys());
+            .isEqualTo(member.state().keyCount());
         assertThat(space.usageOf(ALL).bytes())
             .as("bytes of a tenant")
             .isEqualTo(

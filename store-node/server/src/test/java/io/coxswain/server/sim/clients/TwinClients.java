@@ -96,7 +96,7 @@ final class TwinClients {
     pace.later(() ->
         cluster.call(
             cluster.anyHost(),
-            member -> member.requests().linearizable().thenApply(_ -> bothAt(member, 0)),
+            member -> member.requests().awaitReadIndex().thenApply(_ -> bothAt(member, 0)),
             (found, _) -> {
               if (found != null) {
                 requireTwins(found);

@@ -66,7 +66,7 @@ final class Operations {
         member ->
             member
                 .leadership()
-                .describe()
+                .raftStatus()
                 .thenCompose(status -> member.leadership().transferTo(successor(status))),
         (_, failure) -> {
           if (failure == null) {

@@ -160,7 +160,7 @@ final class SimulatedBootstrap {
                 WorkObserver.NONE,
                 () -> {},
                 ends::removed));
-    begun.inbox.open(core);
+    begun.inbox.startServing(core);
     if (host.hasLostItsDisk()) {
       // No client of this world ever hears of it, and no member: it ends when one calls it.
       cluster.count(Mark.FOUNDED_AGAIN);
@@ -214,8 +214,8 @@ final class SimulatedBootstrap {
 
   private boolean isAnswered(Bootstrap.Plan plan, RecallRequest request) {
     List<RecallReply> answers = ask(plan.others(), request);
-    int counted = RemotePeers.requireUnknown(answers, request.getMemberId());
-    return plan.revisedBy(answers)
+    int counted = RemotePeers.requireMemberUnknown(answers, request.getMemberId());
+    return plan.reviseFromReplies(answers)
         .map(revised -> isAnswered(revised, request))
         .orElse(counted >= plan.repliesNeeded());
   }
@@ -243,7 +243,7 @@ final class SimulatedBootstrap {
       return host.life()
           .filter(asked ->
               request.getClusterId() == 0 || request.getClusterId() == asked.identity.clusterId())
-          .map(asked -> asked.inbox.onRecall(request).join());
+          .map(asked -> asked.inbox.onMemberRecordQuery(request).join());
     } catch (CompletionException failure) {
       boolean diskFailed = failure.getCause() instanceof UncheckedIOException && ends.hasReason();
       if (failure.getCause() instanceof ProcessEnd end) {

@@ -120,7 +120,7 @@ final class SimulatedConnections {
   /// Measured by the real meters; a probe is sent at each look.
   Map<Long, LinkFigures> figures() {
     Map<Long, LinkFigures> figures = new TreeMap<>();
-    List.copyOf(addresses.keySet()).forEach(id -> figures.put(id, meter(id).figures()));
+    List.copyOf(addresses.keySet()).forEach(id -> figures.put(id, meter(id).linkStats()));
     return figures;
   }
 
@@ -253,7 +253,7 @@ final class SimulatedConnections {
       cluster.count(Mark.TOLD_OF_REMOVAL);
       alive().inbox.onRemoved();
     } else if (!standing.containsKey(id)) {
-      alive().inbox.onOwnProgressReported(id, other.get().progress.of(alive().identity.memberId()));
+      alive().inbox.onOwnProgressReported(id, other.get().progress.progressOf(alive().identity.memberId()));
       stands(id, name, other.get().identity.bootId());
     }
   }
@@ -283,7 +283,7 @@ final class SimulatedConnections {
     }
     boolean told = random.chance(0.7);
     if (told) {
-      alive().inbox.onGone(id);
+      alive().inbox.onPeerExited(id);
     }
     if (told || found != 0) {
       boots.put(id, found);

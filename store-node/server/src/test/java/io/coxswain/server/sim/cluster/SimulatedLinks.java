@@ -56,9 +56,9 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public void update(long membershipIndex, Map<Long, List<URI>> members) {
+  public void updateMembers(long membershipIndex, Map<Long, List<URI>> members) {
     addresses.update(membershipIndex, members);
-    connections.update(addresses.others());
+    connections.update(addresses.peerAddresses());
   }
 
   /// What this member says first to who is called.
@@ -70,7 +70,7 @@ final class SimulatedLinks implements MemberNetwork {
   void called(Route route) {
     if (addresses.learnFrom(route)) {
       cluster.count(Mark.UNKNOWN_CALLER);
-      connections.update(addresses.others());
+      connections.update(addresses.peerAddresses());
     }
   }
 
@@ -156,9 +156,9 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, Reception.Signs> takeSigns() {
+  public Map<Long, Reception.Signs> drainPeerActivity() {
     Map<Long, Reception.Signs> signs = new TreeMap<>();
-    connections.members().forEach(id -> signs.put(id, connections.reception(id).take()));
+    connections.members().forEach(id -> signs.put(id, connections.reception(id).drainActivity()));
     return signs;
   }
 
@@ -296,13 +296,13 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public CompletableFuture<RecallReply> recall(
+  public CompletableFuture<RecallReply> queryMemberRecord(
       URI address, RecallRequest request, Duration patience) {
     throw new AssertionError("a census blocks; SimulatedHost asks by itself");
   }
 
   @Override
-  public void afterReads(Runnable done) {
+  public void runAfterPendingReads(Runnable done) {
     SimulatedLife reading = host.life().orElseThrow();
     cluster.world().after(SimulatedHost.UNREAD_NANOS_MAX, () -> host.outside(reading, done));
   }

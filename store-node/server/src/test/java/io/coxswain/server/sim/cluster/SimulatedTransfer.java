@@ -59,7 +59,7 @@ final class SimulatedTransfer {
   CompletableFuture<Void> begin(Message.InstallSnapshot message, String directory, String target) {
     Runnable ended = network.connect(sender.name(), receiver.name(), this::wasReset);
     var _ = done.whenComplete((_, _) -> ended.run());
-    moved(from.peers.deadlines().connect());
+    moved(from.peers.deadlines().connectTimeout());
     carry(() -> open(message, directory, target));
     return done;
   }

@@ -57,7 +57,7 @@ public final class SimulatedApi {
     this.loop = life.lanes.open("clients", BOUNDS, _ -> Context.ROOT::run);
     MemberCore.Running member = life.core().orElseThrow();
     Clock clock = new SimulatedClock(world, random);
-    Lanes.Unstarted<Runnable> mailbox = life.lanes.mailbox("export", BOUNDS);
+    Lanes.Unstarted<Runnable> mailbox = life.lanes.createMailbox("export", BOUNDS);
     ExportLane exports =
         new ExportLane(
             mailbox,

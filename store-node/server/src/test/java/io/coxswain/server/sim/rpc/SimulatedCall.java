@@ -204,7 +204,7 @@ public final class SimulatedCall {
       toClient(() -> {
         boolean delivered = !ended;
         receiveBytes(piece);
-        server.execute(() -> sent.done(delivered));
+        server.execute(() -> sent.onComplete(delivered));
       });
     }
 

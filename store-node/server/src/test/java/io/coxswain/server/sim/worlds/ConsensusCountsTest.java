@@ -70,10 +70,10 @@ class ConsensusCountsTest {
     ReadIndexBatches rounds = new ReadIndexBatches(() -> 1);
     rounds.add(new ConsensusEvent.Read(new CompletableFuture<>(), 0));
     assertThat(rounds.startRound(0)).hasValue(1);
-    rounds.countSlow(499, 500);
+    rounds.countSlowRounds(499, 500);
     assertThat(rounds.slowRounds()).isZero();
-    rounds.countSlow(500, 500);
-    rounds.countSlow(1000, 500);
+    rounds.countSlowRounds(500, 500);
+    rounds.countSlowRounds(1000, 500);
     assertThat(rounds.slowRounds()).isEqualTo(1);
   }
 

@@ -64,7 +64,7 @@ class CutOffMemberTest {
         "word of the leader",
         () ->
             follower.core().filter(member -> member.consensus().view().leader() != 0).isPresent());
-    CompletableFuture<Void> published = follower.core().orElseThrow().monitor().published();
+    CompletableFuture<Void> published = follower.core().orElseThrow().monitor().whenAttributesPublished();
     cluster.run(Duration.ofMillis(200));
     assertThat(published).isNotDone();
 
@@ -88,7 +88,7 @@ class CutOffMemberTest {
       }
     }
 
-    CompletableFuture<Void> cutOff = member.requests().linearizable();
+    CompletableFuture<Void> cutOff = member.requests().awaitReadIndex();
     cluster.run(READ_MAX);
     assertThat(cutOff).isCompletedExceptionally();
     assertThat(((RequestFailed) cutOff.exceptionNow()).error()).isEqualTo(WireError.TIMEOUT);
@@ -97,7 +97,7 @@ class CutOffMemberTest {
 
     cluster.network().heal();
     assertThat(cluster.runUntil(Duration.ofSeconds(20), cluster::converged)).isTrue();
-    CompletableFuture<Void> healed = member.requests().linearizable();
+    CompletableFuture<Void> healed = member.requests().awaitReadIndex();
     cluster.run(READ_MAX);
     assertThat(healed).isCompleted();
   }

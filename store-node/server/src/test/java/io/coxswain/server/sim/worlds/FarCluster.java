@@ -60,7 +60,7 @@ final class FarCluster {
   }
 
   boolean allPublished() {
-    return cluster.running().stream().allMatch(member -> member.monitor().published().isDone());
+    return cluster.running().stream().allMatch(member -> member.monitor().whenAttributesPublished().isDone());
   }
 
   MemberCore.Running leader() {

@@ -89,7 +89,7 @@ class FeatureLevelTest {
 
     SimulatedHost joined = join("d");
 
-    assertThat(joined.core().orElseThrow().levels().support().getDataFormat())
+    assertThat(joined.core().orElseThrow().levels().localFeatureSupport().getDataFormat())
         .isEqualTo(FeatureLevel.LOWEST.format());
   }
 

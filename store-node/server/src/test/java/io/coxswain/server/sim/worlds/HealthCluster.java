@@ -65,7 +65,7 @@ final class HealthCluster {
               .setValue(ByteString.copyFromUtf8(++puts + "x".repeat(1500)))
               .build();
       request(host, member -> member.requests().propose(RequestKind.PUT, put), failedPuts);
-      request(host, member -> member.requests().linearizable(), failedReads);
+      request(host, member -> member.requests().awaitReadIndex(), failedReads);
       cluster.run(INTERVAL);
     }
   }

@@ -123,7 +123,7 @@ class RoundTripMatrixIT {
         "a transaction" + at,
         () -> propose(member, RequestKind.TXN, createIfAbsent(KEY, 0).build()));
     // Of three voters, the leader and the follower that asks are a quorum.
-    far.takesEach(1, "a read" + at, OVERLAPPING, member.requests()::linearizable);
+    far.takesEach(1, "a read" + at, OVERLAPPING, member.requests()::awaitReadIndex);
     far.takes(
         roundTrips,
         "a lease grant" + at,
@@ -209,10 +209,10 @@ class RoundTripMatrixIT {
       FarCluster far, MemberCore.Running member, Authentication authentication) {
     var backend = Backends.of(member, authentication);
     MemberHealth health = new MemberHealth(backend.facts(), backend.reads(), backend.kv());
-    assertThat(far.takes(1, "a readiness check", health::linearizableRead)).isEmpty();
+    assertThat(far.takes(1, "a readiness check", health::checkLinearizableRead)).isEmpty();
     int failures = 0;
     for (int i = 0; i < 6; i++) {
-      CompletableFuture<Optional<String>> check = health.linearizableRead();
+      CompletableFuture<Optional<String>> check = health.checkLinearizableRead();
       boolean ready =
           far.cluster.runUntil(PROBE_TIMEOUT, check::isDone) && check.resultNow().isEmpty();
       failures = ready ? 0 : failures + 1;
@@ -232,7 +232,7 @@ class RoundTripMatrixIT {
 
     far.takes(2, "a promotion at a follower", () -> change(far, new Change.Promote(id)));
     MemberCore.Running voter = joined.core().orElseThrow();
-    far.takes(2, "a read at the new voter", voter.requests()::linearizable);
+    far.takes(2, "a read at the new voter", voter.requests()::awaitReadIndex);
   }
 
   private static CompletableFuture<Membership.Result> change(FarCluster far, Change change) {

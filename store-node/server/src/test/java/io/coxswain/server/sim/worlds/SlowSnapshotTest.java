@@ -54,7 +54,7 @@ class SlowSnapshotTest {
   }
 
   private boolean holdsTheLog() {
-    return leader.life().orElseThrow().peers.logNeededAfter() != Long.MAX_VALUE;
+    return leader.life().orElseThrow().peers.logRetentionIndex() != Long.MAX_VALUE;
   }
 
   @Test

@@ -35,7 +35,7 @@ class ImportGateTest {
   @MethodSource("invalid")
   void aChangeThatNoClientCouldSendIsRejected(InternalRaftRequest.Builder change) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> ImportGate.admit(importing(change)))
+        .isThrownBy(() -> ImportGate.validateAndTruncate(importing(change)))
         .withMessageStartingWith("etcd entry 42 is not a valid request: etcdserver: ");
   }
 
@@ -46,7 +46,7 @@ class ImportGateTest {
     change.getTxnBuilder().addAllCompare(Collections.nCopies(500, StateWorld.valueIs("a", "")));
     try (StateWorld world = new StateWorld(directory)) {
       world.beginImport();
-      world.done(request -> request.setCoxswainImport(ImportGate.admit(importing(change))));
+      world.done(request -> request.setCoxswainImport(ImportGate.validateAndTruncate(importing(change))));
       assertThat(world.contents()).containsExactly("b=2");
     }
   }

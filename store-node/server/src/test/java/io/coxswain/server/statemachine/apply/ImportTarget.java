@@ -65,7 +65,7 @@ public final class ImportTarget implements FuzzTarget {
     ImportRequest admitted;
     try {
       admitted =
-          ImportGate.admit(
+          ImportGate.validateAndTruncate(
               ImportRequest.newBuilder()
                   .setSequence(sequence)
                   .addChanges(ImportedChange.newBuilder().setRequest(ByteString.copyFrom(input)))

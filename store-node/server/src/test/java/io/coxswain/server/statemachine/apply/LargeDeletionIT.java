@@ -147,10 +147,10 @@ class LargeDeletionIT {
         "held " + world.leases().exists(LEASE) + world.leases().keysOf(LEASE).hashCode());
     everything.add("hash " + world.kv().hash(0));
     everything.add("bytes " + world.kv().logicalBytes());
-    try (ChangeCursor changes = world.kv().history(0)) {
+    try (ChangeCursor changes = world.kv().changesFrom(0)) {
       while (changes.next()) {
         Change change = changes.change();
-        everything.add(change + " was " + change.previous().map(StateWorld::text));
+        everything.add(change + " was " + change.previousKeyValue().map(StateWorld::text));
       }
     }
     return everything;

@@ -112,7 +112,7 @@ public final class LoggedState implements AutoCloseable {
   /// @throws IOException if an alarm rejects it
   public StandbyStatus change(StandbyChange change) throws IOException {
     Optional<StandbyChange> admitted =
-        StandbyChanges.restrictTo(level(), StandbyChanges.admit(change));
+        StandbyChanges.restrictToLevel(level(), StandbyChanges.prepareForProposal(change));
     if (admitted.isEmpty()) {
       return describe();
     }
@@ -194,7 +194,7 @@ public final class LoggedState implements AutoCloseable {
             log.stream()
                 .skip(fromIndex == 0 ? log.size() : fromIndex - 1)
                 .limit(entriesMax)
-                .map(entry -> ByteString.copyFrom(PayloadCodec.data(entry.payload())))
+                .map(entry -> ByteString.copyFrom(PayloadCodec.encodeData(entry.payload())))
                 .toList())
         .build();
   }

@@ -91,7 +91,7 @@ class RequestEncoderTest {
     assertThat(withOneUnknownField(put))
         .hasSize(2)
         .allSatisfy(
-            sent -> assertThat(ImportGate.admit(importing(sent))).isEqualTo(importing(put)));
+            sent -> assertThat(ImportGate.validateAndTruncate(importing(sent))).isEqualTo(importing(put)));
   }
 
   /// A released member ignores a field that it does not know, and so computes another state. If this fails, give the new field a feature

@@ -103,7 +103,7 @@ class StandbyGateTest {
             .setCoxswainCoordination(CoordinationRecord.newBuilder().setVersion(1)));
     primary.put("a", "1");
 
-    assertThat(StandbyChanges.admit(pending()).getReplay().getEntries(0)).isEmpty();
+    assertThat(StandbyChanges.prepareForProposal(pending()).getReplay().getEntries(0)).isEmpty();
     standby.change(pending());
     assertThat(standby.content()).isEqualTo(primary.content());
   }
@@ -161,7 +161,7 @@ class StandbyGateTest {
                     change().setForce(force),
                     change().setDiverge(StandbyChange.Diverge.getDefaultInstance()))
                 .flatMap(
-                    change -> StandbyChanges.restrictTo(FeatureLevel.TWO, change.build()).stream()))
+                    change -> StandbyChanges.restrictToLevel(FeatureLevel.TWO, change.build()).stream()))
         .containsExactly(
             change().setFence(fence.clear()).build(), change().setForce(force.clear()).build());
   }
@@ -179,7 +179,7 @@ class StandbyGateTest {
       StandbyChange.Replay.Builder replay =
           StandbyChange.Replay.newBuilder().setFirstIndex(42).addEntries(entry);
       assertThatIllegalArgumentException()
-          .isThrownBy(() -> StandbyChanges.admit(change().setReplay(replay).build()))
+          .isThrownBy(() -> StandbyChanges.prepareForProposal(change().setReplay(replay).build()))
           .withMessage(
               "entry 42 of the primary is not supported by this version; upgrade the standby");
     }

@@ -130,13 +130,13 @@ class TenantAccountingTest {
     compact(endsOfSteps.getFirst() + 10);
 
     for (int step = 0; step < 3; step++) {
-      assertThat(steady.kv().tenantSpace().isCounting()).isTrue();
+      assertThat(steady.kv().tenantSpace().isCountingHistory()).isTrue();
       change(TenantChange.newBuilder().setCountHistory(true));
       write(20);
       compare(false);
     }
 
-    assertThat(steady.kv().tenantSpace().isCounting()).isFalse();
+    assertThat(steady.kv().tenantSpace().isCountingHistory()).isFalse();
     compact(endsOfSteps.getLast() + 10);
     compare(false);
   }
@@ -294,9 +294,9 @@ class TenantAccountingTest {
     long compacted = Math.max(1, steady.kv().compactedRevision());
     long bytes = bytesAt(tenant, compacted);
     try (StateStore.View view = replicaStore.view();
-        StateStore.Cursor records = new HistoryExport(view).records()) {
+        StateStore.Cursor records = new HistoryExport(view).scanRecords()) {
       while (records.next()) {
-        KeyValue record = KeyValue.parseFrom(HistoryExport.message(records.value()));
+        KeyValue record = KeyValue.parseFrom(HistoryExport.toEtcdValue(records.value()));
         if (ByteBuffer.wrap(records.key()).getLong() > compacted && covers(tenant, record)) {
           bytes += records.key().length + record.getSerializedSize();
         }

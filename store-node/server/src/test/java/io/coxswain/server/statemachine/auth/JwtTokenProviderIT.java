@@ -60,9 +60,9 @@ class JwtTokenProviderIT {
     JwtTokenProvider signing = provider(method, "", path("jwt.key"));
     JwtTokenProvider checking = provider(method, path("jwt.crt"), "");
     AuthStore users = new AuthStore();
-    String token = signing.assign(ANN, UNUSED).join();
+    String token = signing.issueToken(ANN, UNUSED).join();
     assertThat(checking.callerOf(token, users)).isEqualTo(ANN);
-    assertThatThrownBy(() -> checking.assign(ANN, UNUSED).join())
+    assertThatThrownBy(() -> checking.issueToken(ANN, UNUSED).join())
         .hasMessageContaining("verify-only");
     assertThatThrownBy(() -> provider(method, path("other.crt"), "").callerOf(token, users))
         .hasMessageContaining("invalid auth token");
@@ -77,7 +77,7 @@ class JwtTokenProviderIT {
     TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
     authority.issue(directory.resolve("jwt"), "secp384r1", "jwt");
     JwtTokenProvider tokens = provider("ES384", "", path("jwt.key"));
-    String token = tokens.assign(new Caller("ann", 99), UNUSED).join();
+    String token = tokens.issueToken(new Caller("ann", 99), UNUSED).join();
     assertThatThrownBy(() -> tokens.callerOf(token, new AuthStore()))
         .hasMessageContaining("invalid auth token");
   }
@@ -88,7 +88,7 @@ class JwtTokenProviderIT {
     TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
     authority.issue(directory.resolve("jwt"), "RSA2048", "jwt");
     JwtTokenProvider forging = provider("HS256", "", path("jwt.crt"));
-    String forged = forging.assign(ANN, UNUSED).join();
+    String forged = forging.issueToken(ANN, UNUSED).join();
     JwtTokenProvider tokens = provider("RS256", path("jwt.crt"), "");
     assertThatThrownBy(() -> tokens.callerOf(forged, new AuthStore()))
         .hasMessageContaining("invalid auth token");

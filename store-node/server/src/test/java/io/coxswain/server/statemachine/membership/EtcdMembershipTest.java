@@ -52,7 +52,7 @@ class EtcdMembershipTest {
 
   @Test
   void theWalCorrectsARemovedMemberAndAPromotedLearner() {
-    MemberList corrected = EtcdMembership.correct(LIST, ConfState.ofVoters(1L, 3L), List.of());
+    MemberList corrected = EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 3L), List.of());
 
     assertThat(corrected.members()).containsExactly(member(1, false), member(3, false));
   }
@@ -61,7 +61,7 @@ class EtcdMembershipTest {
   void aLearnerThatIsListedAsAVoterStaysALearner() {
     ConfState raft = new ConfState(0, List.of(1L), List.of(2L, 3L));
 
-    assertThat(EtcdMembership.correct(LIST, raft, List.of()).members())
+    assertThat(EtcdMembership.correctMemberList(LIST, raft, List.of()).members())
         .containsExactly(member(1, false), member(2, true), member(3, true));
   }
 
@@ -74,12 +74,12 @@ class EtcdMembershipTest {
             change(ConfChange.Kind.ADD_LEARNER, 3, "m3", false),
             change(ConfChange.Kind.REMOVE, 9, "m9", false));
 
-    assertThat(EtcdMembership.correct(LIST, ConfState.ofVoters(1L, 9L), changes)).isEqualTo(LIST);
+    assertThat(EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 9L), changes)).isEqualTo(LIST);
   }
 
   @Test
   void aMissingMemberIsAnError() {
-    assertThatThrownBy(() -> EtcdMembership.correct(LIST, ConfState.ofVoters(1L, 7L), List.of()))
+    assertThatThrownBy(() -> EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 7L), List.of()))
         .hasMessageContaining("does not list the member 7");
   }
 }

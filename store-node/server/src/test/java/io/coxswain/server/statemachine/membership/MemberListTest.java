@@ -22,8 +22,8 @@ class MemberListTest {
   private void commit(Kind kind, ConfigChangeContext context) {
     ConfChange change = new ConfChange(kind, context.memberId(), context.encode());
     index++;
-    list = list.after(conf, change, index);
-    conf = conf.after(change, index);
+    list = list.withChange(conf, change, index);
+    conf = conf.withChange(change, index);
   }
 
   private static ConfigChangeContext context(long id, String url) {

@@ -213,8 +213,8 @@ class ReadOnlyTxnTest {
     }
 
     @Override
-    public ReadCost cost(RangeQuery query, ReadCost max) {
-      return kv.cost(query, max);
+    public ReadCost estimateCost(RangeQuery query, ReadCost max) {
+      return kv.estimateCost(query, max);
     }
 
     @Override

@@ -120,7 +120,7 @@ final class WatchWorld {
     }
 
     @Override
-    public ReadCost cost(RangeQuery query, ReadCost max) {
+    public ReadCost estimateCost(RangeQuery query, ReadCost max) {
       throw new UnsupportedOperationException("watchers read changes, not ranges");
     }
 

@@ -103,7 +103,7 @@ class ConcurrentReadsTest {
   private static void readHistory(KvMember member) {
     long from = Math.max(1, member.kv().currentRevision() - 5);
     long last = from;
-    try (ChangeCursor cursor = member.kv().history(from)) {
+    try (ChangeCursor cursor = member.kv().changesFrom(from)) {
       while (cursor.next()) {
         Change change = cursor.change();
         long main = change.revision().main();

@@ -105,7 +105,7 @@ final class KvMember implements AutoCloseable {
   /// All changes from a revision on.
   List<Seen> history(long from) {
     List<Seen> changes = new ArrayList<>();
-    try (ChangeCursor cursor = kv.history(from)) {
+    try (ChangeCursor cursor = kv.changesFrom(from)) {
       while (cursor.next()) {
         changes.add(Seen.of(cursor.change()));
       }

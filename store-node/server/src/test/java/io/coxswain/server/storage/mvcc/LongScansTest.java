@@ -67,7 +67,7 @@ class LongScansTest {
   @Test
   void aSnapshotBypassesTheCache() throws IOException {
     try (StateStore.View view = member.state().view()) {
-      readAll(new HistoryExport(view).records());
+      readAll(new HistoryExport(view).scanRecords());
     }
     assertThat(stores.memoryBytes()).isLessThan(cacheBytesMax);
   }

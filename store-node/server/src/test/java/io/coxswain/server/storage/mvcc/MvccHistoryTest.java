@@ -182,7 +182,7 @@ class MvccHistoryTest {
 
     /// The answer, which needs as much as was said before, and not a byte less.
     private RangeAnswer withinItsSize(RangeQuery query) {
-      ReadCost cost = member.kv().cost(query, ReadCost.UNLIMITED);
+      ReadCost cost = member.kv().estimateCost(query, ReadCost.UNLIMITED);
       if (cost.bytes() > 0) {
         assertThatThrownBy(() -> member.kv().range(query, cost.minus(new ReadCost(1, 0))))
             .isInstanceOf(KvReads.AnswerTooLarge.class);

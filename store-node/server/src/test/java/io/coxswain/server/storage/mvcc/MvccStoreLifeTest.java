@@ -132,7 +132,7 @@ class MvccStoreLifeTest {
         .containsExactly("3.0", "3.1", "3.2", "3.3");
     assertThat(changes).extracting(MvccStoreLifeTest::before).containsExactly("old", "", "old", "");
     List<String> fromHistory = new ArrayList<>();
-    try (ChangeCursor cursor = member.kv().history(3)) {
+    try (ChangeCursor cursor = member.kv().changesFrom(3)) {
       while (cursor.next()) {
         fromHistory.add(before(cursor.change()));
       }
@@ -166,7 +166,7 @@ class MvccStoreLifeTest {
   }
 
   private static String before(Change change) {
-    return change.previous().map(was -> was.getValue().toStringUtf8()).orElse("");
+    return change.previousKeyValue().map(was -> was.getValue().toStringUtf8()).orElse("");
   }
 
   @Test
@@ -195,7 +195,7 @@ class MvccStoreLifeTest {
     member.txn(txn -> txn.put(bytes("a"), bytes("1"), 11, false));
     Change change =
         member.txn(txn -> txn.deleteRange(bytes("a"), ByteString.EMPTY, false)).getFirst();
-    assertThat(change.leaseBefore()).isEqualTo(11);
+    assertThat(change.previousLease()).isEqualTo(11);
     Event event = change.toEvent(true);
     assertThat(event.getType()).isEqualTo(Event.EventType.DELETE);
     assertThat(event.getKv())
@@ -203,7 +203,7 @@ class MvccStoreLifeTest {
     assertThat(event.getPrevKv().getValue()).isEqualTo(bytes("1"));
     assertThat(change.toEvent(false).hasPrevKv()).isFalse();
     member.compact(3);
-    assertThat(change.previous()).isEmpty();
+    assertThat(change.previousKeyValue()).isEmpty();
   }
 
   @Test

@@ -29,7 +29,7 @@ final class ReferenceStore {
           change.revision().sub(),
           change.isDelete(),
           change.keyValue(),
-          change.previous());
+          change.previousKeyValue());
     }
   }
 

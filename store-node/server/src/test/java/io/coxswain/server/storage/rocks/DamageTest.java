@@ -41,10 +41,10 @@ class DamageTest {
   @ParameterizedTest
   @ValueSource(strings = {"get", "view", "scan", "compact", "checkpoint"})
   void everyKindOfReadReportsIt(String kind) {
-    assertThat(stores.damage()).isEmpty();
+    assertThat(stores.knownDamage()).isEmpty();
 
     assertThatThrownBy(() -> read(kind)).isInstanceOf(StateStore.Damaged.class);
-    assertThat(stores.damage()).isPresent();
+    assertThat(stores.knownDamage()).isPresent();
   }
 
   private void read(String kind) throws IOException {
@@ -74,7 +74,7 @@ class DamageTest {
         new RocksDBException(new Status(Status.Code.Corruption, Status.SubCode.None, "checksum"));
 
     assertThat(((RocksStateStore) store).retryRead("read", once, () -> "value")).isEqualTo("value");
-    assertThat(stores.damage()).isEmpty();
+    assertThat(stores.knownDamage()).isEmpty();
   }
 
   @Test
@@ -97,14 +97,14 @@ class DamageTest {
   @Test
   void aStoreThatIsKnownToBeDamagedStaysWritable() throws IOException {
     store.close();
-    assertThat(stores.recheck("state")).isTrue();
+    assertThat(stores.verifyAndRecordDamage("state")).isTrue();
 
     try (StateStore reopened = stores.open("state")) {
       reopened.allowCompactions(Long.MAX_VALUE);
       for (int flush = 0; flush < 8; flush++) {
         fill(reopened);
       }
-      assertThat(stores.damage()).isPresent();
+      assertThat(stores.knownDamage()).isPresent();
       assertThat(reopened.get(Family.HISTORY, Ints.toByteArray(KEYS / 2))).isNotNull();
     }
   }

@@ -97,7 +97,7 @@ class EtcdLogTest {
   }
 
   private static InternalRaftRequest request(Entry entry) throws IOException {
-    assertThat(PayloadCodec.type(entry.payload())).isEqualTo(EntryType.EntryNormal);
+    assertThat(PayloadCodec.entryType(entry.payload())).isEqualTo(EntryType.EntryNormal);
     return InternalRaftRequest.parseFrom(
         ((Payload.Command) entry.payload()).bytes().unwrap(),
         ExtensionRegistryLite.getEmptyRegistry());

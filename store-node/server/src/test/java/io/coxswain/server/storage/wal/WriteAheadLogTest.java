@@ -127,7 +127,7 @@ class WriteAheadLogTest {
     assertThat(disk.syncs()).isEqualTo(before);
     log.setHardState(new HardState(1, 5, 0));
     log.setHardState(new HardState(2, 6, 0));
-    assertThat(log.hasUnsynced()).isTrue();
+    assertThat(log.hasUnsyncedWrites()).isTrue();
     log.sync();
     assertThat(disk.syncs()).isEqualTo(before + 1);
     log.close();

@@ -33,9 +33,9 @@ public final class EnvelopeCodec {
   public static final Envelope DAMAGED = Envelope.newBuilder().setCrc32C(1).build();
 
   public static final MethodDescriptor<Envelope, Envelope> CONTROL =
-      checksummed(PeerGrpc.getControlMethod());
+      withChecksumMarshallers(PeerGrpc.getControlMethod());
   public static final MethodDescriptor<Envelope, Envelope> APPEND =
-      checksummed(PeerGrpc.getAppendMethod());
+      withChecksumMarshallers(PeerGrpc.getAppendMethod());
 
   private EnvelopeCodec() {}
 
@@ -79,7 +79,7 @@ public final class EnvelopeCodec {
     return (int) checksum.getValue();
   }
 
-  private static MethodDescriptor<Envelope, Envelope> checksummed(
+  private static MethodDescriptor<Envelope, Envelope> withChecksumMarshallers(
       MethodDescriptor<Envelope, Envelope> method) {
     return method.toBuilder(new Marshaller(), new Marshaller()).build();
   }

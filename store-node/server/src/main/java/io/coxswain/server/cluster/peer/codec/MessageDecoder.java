@@ -45,7 +45,7 @@ public final class MessageDecoder {
               metadata.getConfState().getVotersList(),
               metadata.getConfState().getLearnersList());
       TimingHistory timing =
-          new TimingHistory(timing(head.getTiming()), timing(head.getPreviousTiming()));
+          new TimingHistory(decodeTiming(head.getTiming()), decodeTiming(head.getPreviousTiming()));
       SnapshotMeta meta = new SnapshotMeta(metadata.getIndex(), metadata.getTerm(), conf, timing);
       return new Message.InstallSnapshot(raft.getFrom(), raft.getTo(), raft.getTerm(), meta);
     } catch (IllegalArgumentException invalid) {
@@ -79,7 +79,7 @@ public final class MessageDecoder {
               term,
               raft.getIndex(),
               raft.getLogTerm(),
-              entries(raft.getEntriesList()),
+              decodeEntries(raft.getEntriesList()),
               raft.getCommit(),
               commitOnly);
       case MsgAppResp ->
@@ -98,7 +98,7 @@ public final class MessageDecoder {
               term,
               raft.getCommit(),
               decodeLong(raft.getContext()),
-              timing(timing),
+              decodeTiming(timing),
               timing.getCampaignRank());
       case MsgHeartbeatResp ->
           new Message.HeartbeatReply(
@@ -107,7 +107,7 @@ public final class MessageDecoder {
       case MsgReadIndex -> new Message.ReadRequest(from, to, term, decodeRequestId(raft));
       case MsgReadIndexResp ->
           new Message.ReadReply(from, to, term, decodeRequestId(raft), raft.getIndex());
-      case MsgProp -> new Message.ProposeForward(from, to, term, payloads(raft.getEntriesList()));
+      case MsgProp -> new Message.ProposeForward(from, to, term, decodePayloads(raft.getEntriesList()));
       case MsgHup,
           MsgBeat,
           MsgSnap,
@@ -124,7 +124,7 @@ public final class MessageDecoder {
     };
   }
 
-  private static Timing timing(io.coxswain.api.peer.Timing timing) {
+  private static Timing decodeTiming(io.coxswain.api.peer.Timing timing) {
     return new Timing(
         timing.getEpoch(),
         timing.getHeartbeatNanos(),
@@ -132,25 +132,25 @@ public final class MessageDecoder {
         timing.getJitterNanos());
   }
 
-  private static List<Entry> entries(List<io.coxswain.api.raftpb.Entry> wire)
+  private static List<Entry> decodeEntries(List<io.coxswain.api.raftpb.Entry> wire)
       throws UnreadableEntry {
     List<Entry> entries = new ArrayList<>(wire.size());
     for (io.coxswain.api.raftpb.Entry entry : wire) {
-      entries.add(new Entry(entry.getTerm(), entry.getIndex(), payload(entry)));
+      entries.add(new Entry(entry.getTerm(), entry.getIndex(), decodePayload(entry)));
     }
     return entries;
   }
 
-  private static List<Payload> payloads(List<io.coxswain.api.raftpb.Entry> wire)
+  private static List<Payload> decodePayloads(List<io.coxswain.api.raftpb.Entry> wire)
       throws UnreadableEntry {
     List<Payload> payloads = new ArrayList<>(wire.size());
     for (io.coxswain.api.raftpb.Entry entry : wire) {
-      payloads.add(payload(entry));
+      payloads.add(decodePayload(entry));
     }
     return payloads;
   }
 
-  private static Payload payload(io.coxswain.api.raftpb.Entry entry) throws UnreadableEntry {
+  private static Payload decodePayload(io.coxswain.api.raftpb.Entry entry) throws UnreadableEntry {
     if (!entry.getUnknownFields().asMap().isEmpty()) {
       throw new UnreadableEntry("an entry of an unknown type");
     }

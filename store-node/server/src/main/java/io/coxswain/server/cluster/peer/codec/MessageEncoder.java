@@ -30,22 +30,22 @@ public final class MessageEncoder {
   /// Builds an envelope with the message and its timing fields.
   public static Envelope.Builder encode(Message message) {
     Envelope.Builder envelope = Envelope.newBuilder();
-    timing(message, envelope);
+    encodeTiming(message, envelope);
     envelope.setCommitOnly(message instanceof Message.Append append && append.commitOnly());
-    return envelope.setMessage(raftMessage(message));
+    return envelope.setMessage(encodeRaftMessage(message));
   }
 
   /// Builds a snapshot header with the snapshot's metadata, membership and timing.
   public static SnapshotHead.Builder encode(Message.InstallSnapshot message) {
     SnapshotMeta meta = message.meta();
     return SnapshotHead.newBuilder()
-        .setMessage(raftMessage(message))
+        .setMessage(encodeRaftMessage(message))
         .setMembershipIndex(meta.conf().index())
-        .setTiming(timing(meta.timing().current()))
-        .setPreviousTiming(timing(meta.timing().previous()));
+        .setTiming(encodeTiming(meta.timing().current()))
+        .setPreviousTiming(encodeTiming(meta.timing().previous()));
   }
 
-  private static io.coxswain.api.raftpb.Message raftMessage(Message message) {
+  private static io.coxswain.api.raftpb.Message encodeRaftMessage(Message message) {
     var raft =
         io.coxswain.api.raftpb.Message.newBuilder()
             .setFrom(message.from())
@@ -71,7 +71,7 @@ public final class MessageEncoder {
             .setIndex(append.prevIndex())
             .setLogTerm(append.prevTerm())
             .setCommit(append.commit());
-        append.entries().forEach(entry -> raft.addEntries(entry(entry)));
+        append.entries().forEach(entry -> raft.addEntries(encodeEntry(entry)));
       }
       case Message.AppendReply reply ->
           raft.setType(MessageType.MsgAppResp)
@@ -95,20 +95,20 @@ public final class MessageEncoder {
               .addEntries(Entry.newBuilder().setData(encodeLong(reply.requestId())));
       case Message.ProposeForward forward -> {
         raft.setType(MessageType.MsgProp);
-        forward.payloads().forEach(payload -> raft.addEntries(payload(payload)));
+        forward.payloads().forEach(payload -> raft.addEntries(encodePayload(payload)));
       }
       case Message.InstallSnapshot install ->
-          raft.setType(MessageType.MsgSnap).setSnapshot(snapshot(install.meta()));
+          raft.setType(MessageType.MsgSnap).setSnapshot(encodeSnapshot(install.meta()));
     }
     return raft.build();
   }
 
-  private static void timing(Message message, Envelope.Builder envelope) {
+  private static void encodeTiming(Message message, Envelope.Builder envelope) {
     switch (message) {
       case Message.Vote vote ->
           envelope.setTiming(Timing.newBuilder().setCandidateRetryNanos(vote.retryNanos()));
       case Message.Heartbeat heartbeat ->
-          envelope.setTiming(timing(heartbeat.timing()).setCampaignRank(heartbeat.rank()));
+          envelope.setTiming(encodeTiming(heartbeat.timing()).setCampaignRank(heartbeat.rank()));
       case Message.HeartbeatReply reply ->
           envelope.setTiming(Timing.newBuilder().setAcknowledgedEpoch(reply.timingEpoch()));
       case Message.PreVote _,
@@ -124,7 +124,7 @@ public final class MessageEncoder {
     }
   }
 
-  private static Timing.Builder timing(io.coxswain.raft.Timing timing) {
+  private static Timing.Builder encodeTiming(io.coxswain.raft.Timing timing) {
     return Timing.newBuilder()
         .setEpoch(timing.epoch())
         .setHeartbeatNanos(timing.heartbeatNanos())
@@ -132,17 +132,17 @@ public final class MessageEncoder {
         .setJitterNanos(timing.jitterNanos());
   }
 
-  private static Entry entry(io.coxswain.raft.Entry entry) {
-    return payload(entry.payload()).setTerm(entry.term()).setIndex(entry.index()).build();
+  private static Entry encodeEntry(io.coxswain.raft.Entry entry) {
+    return encodePayload(entry.payload()).setTerm(entry.term()).setIndex(entry.index()).build();
   }
 
-  private static Entry.Builder payload(Payload payload) {
+  private static Entry.Builder encodePayload(Payload payload) {
     return Entry.newBuilder()
-        .setType(PayloadCodec.type(payload))
-        .setData(UnsafeByteOperations.unsafeWrap(PayloadCodec.data(payload)));
+        .setType(PayloadCodec.entryType(payload))
+        .setData(UnsafeByteOperations.unsafeWrap(PayloadCodec.encodeData(payload)));
   }
 
-  private static Snapshot snapshot(SnapshotMeta meta) {
+  private static Snapshot encodeSnapshot(SnapshotMeta meta) {
     ConfState conf =
         ConfState.newBuilder()
             .addAllVoters(meta.conf().voters())

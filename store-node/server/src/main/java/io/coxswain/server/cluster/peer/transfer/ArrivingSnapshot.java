@@ -75,7 +75,7 @@ public final class ArrivingSnapshot {
   private void logProgress(String text) {
     LOG.atInfo()
         .addKeyValue("member", MemberId.format(message.from()))
-        .addKeyValue("bytes", progress.done())
+        .addKeyValue("bytes", progress.workDone())
         .addKeyValue("total-bytes", files.stream().mapToLong(SnapshotFile::getBytes).sum())
         .log(text);
   }

@@ -37,7 +37,7 @@ public final class DepartingSnapshot {
   /// Excludes from the transfer the file prefixes that the receiver already has. It compares
   /// digests, because each member numbers its files independently, so equal names do not imply
   /// equal content.
-  public void skipMatching(List<RetainedFile> retained) throws IOException {
+  public void skipRetainedPrefixes(List<RetainedFile> retained) throws IOException {
     for (RetainedFile theirs : retained) {
       if (theirs.getBytes() > 0 && theirs.getBytes() <= sizes.getOrDefault(theirs.getName(), 0L)) {
         try (Disk.File own = disk.open(directory + "/" + theirs.getName())) {
@@ -53,11 +53,11 @@ public final class DepartingSnapshot {
   /// The file list for the transfer's header.
   public List<SnapshotFile> files() {
     return files.stream()
-        .map(each -> each.toBuilder().setRetainedSha256(prefixOf(each).sha256()).build())
+        .map(each -> each.toBuilder().setRetainedSha256(skippedPrefixOf(each).sha256()).build())
         .toList();
   }
 
-  private FilePrefix prefixOf(SnapshotFile whole) {
+  private FilePrefix skippedPrefixOf(SnapshotFile whole) {
     return skipped.getOrDefault(whole.getName(), FilePrefix.none());
   }
 
@@ -74,8 +74,8 @@ public final class DepartingSnapshot {
     SnapshotFile current = files.get(file);
     if (open == null) {
       open = disk.open(directory + "/" + current.getName());
-      offset = prefixOf(current).bytes();
-      crc = prefixOf(current).crc();
+      offset = skippedPrefixOf(current).bytes();
+      crc = skippedPrefixOf(current).crc();
     }
     int length = (int) Math.min(bytesMax, current.getBytes() - offset);
     ByteBuffer bytes = SnapshotFiles.read(open, offset, length);
@@ -96,7 +96,7 @@ public final class DepartingSnapshot {
     return chunk;
   }
 
-  public SnapshotTail tail() {
+  public SnapshotTail checksumTrailer() {
     return tail.build();
   }
 

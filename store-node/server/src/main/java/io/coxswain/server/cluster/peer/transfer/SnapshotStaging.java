@@ -39,17 +39,17 @@ public final class SnapshotStaging {
   }
 
   /// Reads the next page of retained files. If one is unreadable, all are deleted.
-  public List<RetainedFile> listAfter(String after) throws IOException {
+  public List<RetainedFile> listRetainedFilesAfter(String after) throws IOException {
     List<String> directories = disk.list(root);
     try {
-      return directories.isEmpty() ? List.of() : page(root + "/" + directories.getLast(), after);
+      return directories.isEmpty() ? List.of() : listPage(root + "/" + directories.getLast(), after);
     } catch (IOException unreadable) {
       clear();
       throw unreadable;
     }
   }
 
-  private List<RetainedFile> page(String directory, String after) throws IOException {
+  private List<RetainedFile> listPage(String directory, String after) throws IOException {
     List<RetainedFile> page = new ArrayList<>();
     long bytes = 0;
     for (String name : disk.list(directory)) {

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Authenticates callers and authorizes their requests against the users and roles that this member
-/// has applied. That state may be stale, so [#ifAllowed] denies a request only after a ReadIndex
+/// has applied. That state may be stale, so [#runIfAuthorized] denies a request only after a ReadIndex
 /// round.
 public final class Access {
   /// Maximum retries of a write that was rejected because users or roles changed while it was in
@@ -71,7 +71,7 @@ public final class Access {
   }
 
   /// @throws RequestFailed if the caller is not authorized for the request
-  public void require(CallerIdentity identity, MessageLite request) {
+  public void requireAuthorized(CallerIdentity identity, MessageLite request) {
     authorize(identity, (rules, caller) -> rules.authorize(caller, request));
   }
 
@@ -90,18 +90,18 @@ public final class Access {
   }
 
   /// Runs `next` if the caller is authorized for the request.
-  public <T> CompletableFuture<T> ifAllowed(
+  public <T> CompletableFuture<T> runIfAuthorized(
       CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> next) {
-    return ifAllowed(identity, (rules, caller) -> rules.authorize(caller, request), next);
+    return runIfAuthorized(identity, (rules, caller) -> rules.authorize(caller, request), next);
   }
 
   /// Runs `next` if the check passes. A failed check is repeated once after a ReadIndex round.
-  public <T> CompletableFuture<T> ifAllowed(
+  public <T> CompletableFuture<T> runIfAuthorized(
       CallerIdentity identity, Judgement check, Supplier<CompletableFuture<T>> next) {
     try {
       authorize(identity, check);
     } catch (RequestFailed perhapsOutdated) {
-      return RequestFailed.attempt(reads::linearizable)
+      return RequestFailed.catchRejection(reads::awaitReadIndex)
           .thenComposeAsync(
               _ -> {
                 authorize(identity, check);
@@ -119,11 +119,11 @@ public final class Access {
     if (isAuthDisabled()) {
       return read.get();
     }
-    return RequestFailed.attempt(() -> {
-      require(identity, request);
+    return RequestFailed.catchRejection(() -> {
+      requireAuthorized(identity, request);
       return read.get()
           .thenApply(response -> {
-            require(identity, request);
+            requireAuthorized(identity, request);
             return response;
           });
     });

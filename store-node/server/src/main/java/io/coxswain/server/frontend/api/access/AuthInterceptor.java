@@ -35,28 +35,28 @@ public final class AuthInterceptor implements ServerInterceptor {
     }
     CallerIdentity identity = CallerIdentity.of(headers, call.getAttributes(), byCertificate);
     try {
-      admit(identity, required);
+      authorizeMethod(identity, required);
     } catch (RequestFailed perhapsOutdated) {
-      return HeldCall.until(
-          RequestFailed.attempt(reads::linearizable),
+      return HeldCall.holdUntil(
+          RequestFailed.catchRejection(reads::awaitReadIndex),
           loops,
           call,
           () -> {
             if (required
                 != MethodAccess.BY_REQUEST) { // Those methods report auth errors themselves.
-              admit(identity, required);
+              authorizeMethod(identity, required);
             }
-            return identity.start(call, headers, next);
+            return identity.startCall(call, headers, next);
           });
     }
-    return identity.start(call, headers, next);
+    return identity.startCall(call, headers, next);
   }
 
-  private void admit(CallerIdentity identity, MethodAccess required) {
-    access.authorize(identity, (rules, caller) -> require(required, rules, caller));
+  private void authorizeMethod(CallerIdentity identity, MethodAccess required) {
+    access.authorize(identity, (rules, caller) -> requireAccessLevel(required, rules, caller));
   }
 
-  private static void require(MethodAccess required, AccessRules rules, Caller caller) {
+  private static void requireAccessLevel(MethodAccess required, AccessRules rules, Caller caller) {
     switch (required) {
       case ANYBODY, BY_REQUEST -> {}
       case SOMEBODY -> rules.requireAuthenticated(caller);

@@ -72,22 +72,22 @@ public final class CallGate implements ServerInterceptor {
     boolean unary = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY;
     if (facts.isLearner()
         && !SERVED_BY_LEARNER.contains(call.getMethodDescriptor().getFullMethodName())) {
-      return refuse(call, WireError.NOT_SUPPORTED_FOR_LEARNER.status());
+      return rejectCall(call, WireError.NOT_SUPPORTED_FOR_LEARNER.status());
     }
     if (facts.isTieBreaker()
         && DATA_SERVICES.contains(call.getMethodDescriptor().getServiceName())) {
-      return refuse(call, TIE_BREAKER);
+      return rejectCall(call, TIE_BREAKER);
     }
-    Optional<String> version = versionOf(headers);
+    Optional<String> version = clientApiVersionOf(headers);
     if (version.isEmpty()) {
-      return refuse(call, WireError.INVALID_CLIENT_API_VERSION.status());
+      return rejectCall(call, WireError.INVALID_CLIENT_API_VERSION.status());
     }
     versions.count(unary, version.get());
     boolean login = call.getMethodDescriptor().getFullMethodName().equals(LOGIN);
-    return start(login ? new RetriedLogin<>(call) : call, headers, next, unary);
+    return startWithLeaderCheck(login ? new RetriedLogin<>(call) : call, headers, next, unary);
   }
 
-  private <Q, R> ServerCall.Listener<Q> start(
+  private <Q, R> ServerCall.Listener<Q> startWithLeaderCheck(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next, boolean unary) {
     if (!"true".equals(headers.get(REQUIRE_LEADER))) {
       return next.startCall(call, headers);
@@ -95,18 +95,18 @@ public final class CallGate implements ServerInterceptor {
     // Accept streams without a leader, because elections are short and a Go client never reopens a
     // rejected watch. The stream is closed later if no leader is elected.
     if (!leaderRequired.hasLeader() && unary) {
-      return refuse(call, leaderRequired.noLeaderStatus());
+      return rejectCall(call, leaderRequired.noLeaderStatus());
     }
-    return unary ? next.startCall(call, headers) : leaderRequired.start(call, headers, next);
+    return unary ? next.startCall(call, headers) : leaderRequired.startTrackedStream(call, headers, next);
   }
 
-  private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Status status) {
+  private static <Q, R> ServerCall.Listener<Q> rejectCall(ServerCall<Q, R> call, Status status) {
     call.close(status, new Metadata());
     return new ServerCall.Listener<>() {};
   }
 
   /// Returns empty if the header is not valid UTF-8.
-  private static Optional<String> versionOf(Metadata headers) {
+  private static Optional<String> clientApiVersionOf(Metadata headers) {
     byte @Nullable [] raw = headers.get(CLIENT_API_VERSION);
     if (raw == null) {
       return Optional.of(UNKNOWN_VERSION);

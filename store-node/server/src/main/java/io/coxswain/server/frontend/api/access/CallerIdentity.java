@@ -74,7 +74,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
   }
 
   /// Starts a call under this identity.
-  <Q, R> ServerCall.Listener<Q> start(
+  <Q, R> ServerCall.Listener<Q> startCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     return equals(NONE)
         ? next.startCall(call, headers)
@@ -92,9 +92,9 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
 
   /// @param session the TLS session, or null unless client certificates authenticate users
   public static CallerIdentity of(Metadata headers, @Nullable SSLSession session) {
-    String token = first(headers, TOKEN);
+    String token = firstHeaderValue(headers, TOKEN);
     if (token == null) {
-      token = first(headers, AUTHORIZATION);
+      token = firstHeaderValue(headers, AUTHORIZATION);
     }
     return ofCredentials(token, session);
   }
@@ -110,7 +110,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
     return session == null ? NONE : new CallerIdentity(null, commonNameOf(session));
   }
 
-  private static @Nullable String first(Metadata headers, Metadata.Key<String> key) {
+  private static @Nullable String firstHeaderValue(Metadata headers, Metadata.Key<String> key) {
     if (!headers.containsKey(key)) {
       return null;
     }

@@ -28,16 +28,16 @@ public final class CatchUpInterceptor implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (facts.caughtUp().isDone()) {
-      return start(call, headers, next);
+    if (facts.whenCaughtUp().isDone()) {
+      return startIfJoined(call, headers, next);
     }
-    return HeldCall.until(facts.caughtUp(), loops, call, () -> start(call, headers, next));
+    return HeldCall.holdUntil(facts.whenCaughtUp(), loops, call, () -> startIfJoined(call, headers, next));
   }
 
   /// Starts the call if this member has joined the cluster, and otherwise rejects all but `Status`.
   /// The wait for catch-up can time out. A new member may then lack the cluster's keys, and not
   /// know that authentication is enabled.
-  private <Q, R> ServerCall.Listener<Q> start(
+  private <Q, R> ServerCall.Listener<Q> startIfJoined(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     if (facts.hasJoined() || call.getMethodDescriptor().getFullMethodName().equals(STATUS)) {
       return next.startCall(call, headers);

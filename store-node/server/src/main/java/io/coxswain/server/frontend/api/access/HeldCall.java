@@ -24,7 +24,7 @@ final class HeldCall<Q> extends ServerCall.Listener<Q> {
   /// fails.
   ///
   /// @param start starts the handler, and may throw [RequestFailed] to reject the call
-  static <Q, R> ServerCall.Listener<Q> until(
+  static <Q, R> ServerCall.Listener<Q> holdUntil(
       CompletableFuture<Void> ready,
       CallerLoop loops,
       ServerCall<Q, R> call,
@@ -37,27 +37,27 @@ final class HeldCall<Q> extends ServerCall.Listener<Q> {
             (_, failure) ->
                 context.run(() -> {
                   if (!call.isCancelled()) {
-                    held.begin(call, failure, start);
+                    held.startHandler(call, failure, start);
                   }
                 }),
             loop);
     return held;
   }
 
-  private void begin(
+  private void startHandler(
       ServerCall<?, ?> call, @Nullable Throwable failure, Supplier<ServerCall.Listener<Q>> start) {
     if (failure != null) {
       call.close(Faults.toStatus(failure), new Metadata());
       return;
     }
     try {
-      begin(start);
+      startHandler(start);
     } catch (RequestFailed refused) {
       call.close(refused.status(), new Metadata());
     }
   }
 
-  private synchronized void begin(Supplier<ServerCall.Listener<Q>> start) {
+  private synchronized void startHandler(Supplier<ServerCall.Listener<Q>> start) {
     ServerCall.Listener<Q> started = start.get();
     // Iterate by index, because an in-process call can add events while its handler starts.
     for (int i = 0; i < buffered.size(); i++) {

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 /// Tracks the streams whose clients want them closed when the leader is lost. Without that, a watch
 /// client cannot tell an idle cluster from a partitioned member.
 public final class LeaderRequired {
-  /// The context key of a predicate that exempts a stream from [#endAll]. The predicate is true
+  /// The context key of a predicate that exempts a stream from [#closeStreams]. The predicate is true
   /// while the stream's client may still be redirected to another member.
   public static final Context.Key<BooleanSupplier> EXEMPT =
       Context.keyWithDefault("exempt from no leader", () -> false);
@@ -48,7 +48,7 @@ public final class LeaderRequired {
         : Status.UNAVAILABLE.withDescription("the member is starting and has no leader yet");
   }
 
-  <Q, R> ServerCall.Listener<Q> start(
+  <Q, R> ServerCall.Listener<Q> startTrackedStream(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     Guarded<Q, R> guarded = new Guarded<>(call);
     open.add(guarded);
@@ -68,14 +68,14 @@ public final class LeaderRequired {
   }
 
   /// Closes all streams that are not exempt. Thread-safe.
-  public void endAll() {
+  public void closeStreams() {
     Status refusal = noLeaderStatus();
     open.stream()
         .filter(call -> !call.exempt.getAsBoolean())
         .forEach(call -> call.close(refusal, new Metadata()));
   }
 
-  /// A call that either its handler or [#endAll] may close. The handler sees an ordinary close.
+  /// A call that either its handler or [#closeStreams] may close. The handler sees an ordinary close.
   private static final class Guarded<Q, R> extends ClosedOnce<Q, R> {
     private final BooleanSupplier exempt = EXEMPT.get();
 

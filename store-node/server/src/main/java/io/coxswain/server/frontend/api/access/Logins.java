@@ -53,11 +53,11 @@ public final class Logins {
 
   private CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals, int retriesLeft) {
-    CompletableFuture<Void> readable = RequestFailed.attempt(reads::linearizable);
+    CompletableFuture<Void> readable = RequestFailed.catchRejection(reads::awaitReadIndex);
     // Continue in the background: one ReadIndex round can release a thousand logins, and it
     // completes on a lane that serves all clients.
     Executor steps =
-        readable.isDone() ? Runnable::run : loops.background(call.origin().connection());
+        readable.isDone() ? Runnable::run : loops.backgroundExecutor(call.origin().connection());
     return readable
         .thenComposeAsync(_ -> verifyAndIssueToken(call, request, proposals, auth.get()), steps)
         .exceptionallyCompose(failure ->
@@ -84,16 +84,16 @@ public final class Logins {
         .matches(call, request.getPassword(), password.hash())
         .whenComplete((matches, failure) -> {
           if (failure != null || !matches) {
-            failures.record(call, request.getName(), reason(failure));
+            failures.record(call, request.getName(), failureReason(failure));
           }
         })
         .thenCompose(matches -> {
           RequestFailed.rejectIf(!matches, WireError.AUTH_FAILED);
-          return authentication.tokens().assign(user, proposals);
+          return authentication.tokens().issueToken(user, proposals);
         });
   }
 
-  private static String reason(@Nullable Throwable failure) {
+  private static String failureReason(@Nullable Throwable failure) {
     return switch (failure) {
       case null -> "the user name or password is wrong";
       case CancellationException _ -> "the login was cancelled or timed out";

@@ -15,13 +15,13 @@ public interface CallerLoop {
 
   /// Returns an executor on the current loop for the steps of long work, such as a large range.
   /// Other calls run between steps, and the steps of different clients ([Holder]) run round-robin.
-  default Executor background(Holder holder) {
+  default Executor backgroundExecutor(Holder holder) {
     return current();
   }
 
   /// Returns an executor that runs each task on the current loop after `delay`. A loop without
   /// timers ignores the delay.
-  default Executor after(Duration delay) {
+  default Executor delayedExecutor(Duration delay) {
     return current();
   }
 }

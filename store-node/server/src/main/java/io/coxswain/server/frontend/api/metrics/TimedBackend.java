@@ -82,8 +82,8 @@ public final class TimedBackend {
     }
 
     @Override
-    public ReadCost cost(RangeQuery query, ReadCost max) {
-      return kv.cost(query, max);
+    public ReadCost estimateCost(RangeQuery query, ReadCost max) {
+      return kv.estimateCost(query, max);
     }
 
     @Override
@@ -133,8 +133,8 @@ public final class TimedBackend {
     }
 
     @Override
-    public CompletableFuture<Void> visit(Visitor visitor) {
-      return hub.visit(visitor);
+    public CompletableFuture<Void> visitWatchers(Visitor visitor) {
+      return hub.visitWatchers(visitor);
     }
 
     @Override
@@ -142,8 +142,8 @@ public final class TimedBackend {
       return hub.open(
           new WatchOutlet() {
             @Override
-            public String client() {
-              return outlet.client();
+            public String clientAddress() {
+              return outlet.clientAddress();
             }
 
             @Override

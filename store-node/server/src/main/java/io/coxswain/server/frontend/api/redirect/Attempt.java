@@ -29,7 +29,7 @@ record Attempt(
       boolean requiresLeader,
       CallOrigin origin,
       @Nullable Deadline deadline) {
-    Attempt attempt(@Nullable Object request, long nowNanos) {
+    Attempt toAttempt(@Nullable Object request, long nowNanos) {
       String address = origin.address();
       String source =
           client == ClientKind.PATRONI
@@ -41,7 +41,7 @@ record Attempt(
           client == ClientKind.GO && deadline != null
               ? (nowNanos + deadline.timeRemaining(TimeUnit.NANOSECONDS)) / SLOT_NANOS
               : 0;
-      return new Attempt(client, kind.with(request), requiresLeader, source, hash, slot);
+      return new Attempt(client, kind.refineByRequest(request), requiresLeader, source, hash, slot);
     }
   }
 
@@ -51,7 +51,7 @@ record Attempt(
 
   /// Returns a key that stands for any login on this connection. The Go client logs in before it
   /// reopens a stream.
-  Attempt anyLogin() {
+  Attempt toLoginKey() {
     return new Attempt(client, CallKind.LOGIN, requiresLeader, source, 0, 0);
   }
 }

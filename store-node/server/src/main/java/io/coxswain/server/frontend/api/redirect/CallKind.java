@@ -72,7 +72,7 @@ enum CallKind {
   /// read.
   ///
   /// @param request null if the request has not arrived
-  CallKind with(@Nullable Object request) {
+  CallKind refineByRequest(@Nullable Object request) {
     return switch (request) {
       case RangeRequest range when range.getSerializable() -> LOCAL_READ;
       case TxnRequest txn when ReadOnlyTxn.isReadOnly(txn) ->

@@ -26,7 +26,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   private boolean replaying;
   private volatile boolean reading;
   private volatile boolean responding;
-  private volatile boolean abandoned;
+  private volatile boolean detached;
   private long received;
   private long sent;
 
@@ -42,8 +42,8 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
   abstract void onEnded();
 
-  /// Returns the call's listener. Starts the handler immediately, or in [#serve] if `defer` is set.
-  final ServerCall.Listener<Q> listen(boolean defer, Supplier<ServerCall.Listener<Q>> start) {
+  /// Returns the call's listener. Starts the handler immediately, or in [#startHandler] if `defer` is set.
+  final ServerCall.Listener<Q> createListener(boolean defer, Supplier<ServerCall.Listener<Q>> start) {
     if (defer) {
       deferred = start;
       demand = -1;
@@ -55,7 +55,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   }
 
   /// Starts the handler of a deferred call.
-  final void serve() {
+  final void startHandler() {
     Supplier<ServerCall.Listener<Q>> start = deferred;
     if (start == null || isCancelled()) {
       return;
@@ -65,15 +65,15 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
     // synchronously, and it would overtake the first.
     replaying = true;
     try {
-      replayTo(start.get());
+      replayEventsTo(start.get());
     } catch (RuntimeException failure) {
       close(Faults.toStatus(failure), new Metadata());
     }
     replaying = false;
-    passDemand();
+    requestPendingMessages();
   }
 
-  private void replayTo(ServerCall.Listener<Q> started) {
+  private void replayEventsTo(ServerCall.Listener<Q> started) {
     handler = started;
     if (request != null) {
       deliver(started, request);
@@ -96,11 +96,11 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
   /// Detaches the handler and returns the underlying call, which the caller must close. Returns
   /// empty if the call has already ended.
-  final synchronized Optional<ServerCall<Q, R>> abandon() {
-    if (isOver()) {
+  final synchronized Optional<ServerCall<Q, R>> detachHandler() {
+    if (hasEnded()) {
       return Optional.empty();
     }
-    abandoned = true;
+    detached = true;
     return Optional.of(delegate());
   }
 
@@ -114,34 +114,34 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   }
 
   /// Whether the service has requested a message. It has not while an interceptor delays the call.
-  final boolean isReading() {
+  final boolean hasRequestedMessages() {
     return reading;
   }
 
-  final boolean isResponding() {
+  final boolean hasSentHeaders() {
     return responding;
   }
 
-  final boolean isOver() {
+  final boolean hasEnded() {
     return isClosed() || isCancelled();
   }
 
-  final synchronized long responses() {
+  final synchronized long sentResponseCount() {
     return sent;
   }
 
-  final boolean owesResponse() {
-    return !reading || received > responses();
+  final boolean isResponsePending() {
+    return !reading || received > sentResponseCount();
   }
 
   @Override
   public final void request(int messages) {
     reading = true;
     demand += messages;
-    passDemand();
+    requestPendingMessages();
   }
 
-  private void passDemand() {
+  private void requestPendingMessages() {
     int messages = demand;
     if (messages > 0 && !replaying) {
       demand = 0;
@@ -151,12 +151,12 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
   @Override
   public final boolean isCancelled() {
-    return abandoned || super.isCancelled();
+    return detached || super.isCancelled();
   }
 
   @Override
   public final synchronized void sendHeaders(Metadata headers) {
-    if (!abandoned) {
+    if (!detached) {
       responding = true;
       super.sendHeaders(headers);
     }
@@ -164,7 +164,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
   @Override
   public final synchronized void sendMessage(R message) {
-    if (!abandoned) {
+    if (!detached) {
       sent++;
       super.sendMessage(message);
     }
@@ -172,7 +172,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
   @Override
   public synchronized void close(Status status, Metadata trailers) {
-    if (!abandoned) {
+    if (!detached) {
       super.close(status, trailers);
     }
   }
@@ -180,7 +180,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   private final class Events extends ServerCall.Listener<Q> {
     @Override
     public void onMessage(Q message) {
-      if (abandoned) {
+      if (detached) {
         return;
       }
       if (handler != null) {
@@ -194,16 +194,16 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
     @Override
     public void onHalfClose() {
       halfClosed = true;
-      if (handler != null && !abandoned) {
+      if (handler != null && !detached) {
         handler.onHalfClose();
       } else if (request == null) {
-        serve();
+        startHandler();
       }
     }
 
     @Override
     public void onReady() {
-      if (handler != null && !abandoned) {
+      if (handler != null && !detached) {
         handler.onReady();
         onFlushed();
       }
@@ -211,7 +211,7 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
     @Override
     public void onCancel() {
-      end();
+      onCallEnded();
       if (handler != null) {
         handler.onCancel();
       }
@@ -219,15 +219,15 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
 
     @Override
     public void onComplete() {
-      if (abandoned || handler == null) {
+      if (detached || handler == null) {
         onCancel();
       } else {
-        end();
+        onCallEnded();
         handler.onComplete();
       }
     }
 
-    private void end() {
+    private void onCallEnded() {
       request = null;
       deferred = null;
       onEnded();

@@ -26,13 +26,13 @@ final class DrainSchedule {
   /// Records the operator's report that the cluster has a working leader. The report is valid for
   /// 30 s.
   synchronized void confirmLeader(Health health, long nowNanos) {
-    follow(health, nowNanos);
+    updateSickness(health, nowNanos);
     confirmedUntilNanos = nowNanos + CONFIRMATION_NANOS;
   }
 
   /// Returns whether to close the connections now. Call it several times a second.
-  synchronized boolean poll(Health health, long nowNanos) {
-    follow(health, nowNanos);
+  synchronized boolean tryStartDrain(Health health, long nowNanos) {
+    updateSickness(health, nowNanos);
     boolean leaderWorks = health.getLeaderWorks() || confirmedUntilNanos - nowNanos > 0;
     if (!sick || !leaderWorks || nextNanos - nowNanos > 0) {
       return false;
@@ -42,7 +42,7 @@ final class DrainSchedule {
     return true;
   }
 
-  private void follow(Health health, long nowNanos) {
+  private void updateSickness(Health health, long nowNanos) {
     if (!sick) {
       nextNanos = nowNanos + FIRST_NANOS;
       intervalNanos = INTERVAL_NANOS_MIN;

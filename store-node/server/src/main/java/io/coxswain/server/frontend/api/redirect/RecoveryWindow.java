@@ -22,11 +22,11 @@ final class RecoveryWindow {
   RecoveryWindow(MemberFacts facts, long nowNanos) {
     this.facts = facts;
     this.endNanos = nowNanos + AFTER_RESTART.toNanos();
-    observe(nowNanos);
+    updateFromHealth(nowNanos);
   }
 
   /// Extends or closes the window according to the member's health. Call it several times a second.
-  synchronized void observe(long nowNanos) {
+  synchronized void updateFromHealth(long nowNanos) {
     Health health = facts.health();
     Sickness sickness = health.getSickness();
     boolean hasLeader = facts.leaderId() != 0;
@@ -42,7 +42,7 @@ final class RecoveryWindow {
   }
 
   synchronized boolean isOpen(long nowNanos) {
-    observe(nowNanos);
+    updateFromHealth(nowNanos);
     return endNanos - nowNanos > 0;
   }
 }

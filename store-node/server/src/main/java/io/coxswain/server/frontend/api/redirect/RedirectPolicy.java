@@ -18,11 +18,11 @@ final class RedirectPolicy {
   private static final Duration READ_DELAY_MAX = Duration.ofSeconds(2);
 
   /// A client that has retried a call for this long is assumed to have no healthy endpoint.
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration REDIRECT_TIMEOUT = Duration.ofSeconds(3);
 
-  /// Replaces [#PATIENCE] for Go clients while the cluster has a working leader. It gives a client
+  /// Replaces [#REDIRECT_TIMEOUT] for Go clients while the cluster has a working leader. It gives a client
   /// behind a Service time to get a new connection.
-  private static final Duration PATIENCE_WITH_LEADER = Duration.ofSeconds(10);
+  private static final Duration REDIRECT_TIMEOUT_WITH_LEADER = Duration.ofSeconds(10);
 
   /// The number of other sick members that a Go client may try before it retries on this one.
   private static final int OTHER_MEMBERS = 5;
@@ -62,7 +62,7 @@ final class RedirectPolicy {
   }
 
   void tick(long nowNanos) {
-    recovery.observe(nowNanos);
+    recovery.updateFromHealth(nowNanos);
   }
 
   boolean isSick() {
@@ -70,7 +70,7 @@ final class RedirectPolicy {
   }
 
   /// Whether a rejection can lead this client to a member that serves the call.
-  boolean helps(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
+  boolean canRedirect(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
     boolean quorumDown = facts.health().getQuorumRefuses();
     // If a quorum refuses connections, let a call that requires a leader fail with "no leader".
     // Watches and their logins are still redirected: the refusals may come from a firewall, and "no
@@ -89,54 +89,54 @@ final class RedirectPolicy {
     };
   }
 
-  Verdict onArrival(Attempt attempt, long nowNanos) {
+  Verdict decideNewCall(Attempt attempt, long nowNanos) {
     if (!isSick()
         || attempt.kind() == CallKind.LOCAL_READ
-        || !helps(attempt.client(), attempt.kind(), attempt.requiresLeader(), nowNanos)) {
+        || !canRedirect(attempt.client(), attempt.kind(), attempt.requiresLeader(), nowNanos)) {
       return new Verdict.Serve(false);
     }
-    if (attempt.client() != ClientKind.GO && singleRetries.isRetry(attempt, nowNanos)) {
+    if (attempt.client() != ClientKind.GO && singleRetries.tryConsumeExpectedRetry(attempt, nowNanos)) {
       return new Verdict.Serve(true);
     }
     // Serve calls that can be forwarded to the leader, except Patroni's. The lease renewal is its
     // only regular request whose rejection makes it switch endpoints.
-    if (canForward(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
+    if (canForwardToLeader(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
       return new Verdict.Serve(false);
     }
     if (attempt.client() == ClientKind.GO) {
-      return onGoArrival(attempt, nowNanos);
+      return decideNewGoCall(attempt, nowNanos);
     }
     if (attempt.kind() == CallKind.WATCH) {
       // jetcd reopens a watch even after gRPC's single retry was refused, so track how long it has
       // been trying.
-      retries.add(attempt, STREAM_RETRY, nowNanos);
-      if (retries.age(attempt, nowNanos).orElse(Duration.ZERO).compareTo(PATIENCE) >= 0) {
+      retries.recordRejection(attempt, STREAM_RETRY, nowNanos);
+      if (retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO).compareTo(REDIRECT_TIMEOUT) >= 0) {
         return new Verdict.Serve(true);
       }
     }
     return new Verdict.Reject(Duration.ZERO);
   }
 
-  private Verdict onGoArrival(Attempt attempt, long nowNanos) {
+  private Verdict decideNewGoCall(Attempt attempt, long nowNanos) {
     CallKind kind = attempt.kind();
     boolean leaderWorks = facts.health().getLeaderWorks();
-    Duration age = retries.age(attempt, nowNanos).orElse(Duration.ZERO);
-    boolean persistent = age.compareTo(leaderWorks ? PATIENCE_WITH_LEADER : PATIENCE) >= 0;
+    Duration age = retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO);
+    boolean redirectTimedOut = age.compareTo(leaderWorks ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT) >= 0;
     // Back off only if the request has a deadline or the quorum is down. Without a deadline, an
     // application that polls is indistinguishable from one retried request.
-    boolean stranded = attempt.hasDeadline() || facts.health().getQuorumRefuses();
+    boolean mayBackOff = attempt.hasDeadline() || facts.health().getQuorumRefuses();
     Duration delay =
-        persistent && stranded && kind == CallKind.READ && !leaderWorks
+        redirectTimedOut && mayBackOff && kind == CallKind.READ && !leaderWorks
             ? Comparators.min(age.dividedBy(8), READ_DELAY_MAX)
             : DELAY;
     Duration retry = kind == CallKind.KEEP_ALIVE ? STREAM_RETRY : GO_RETRY;
-    retries.add(attempt, retry.plus(delay.multipliedBy(OTHER_MEMBERS)), nowNanos);
+    retries.recordRejection(attempt, retry.plus(delay.multipliedBy(OTHER_MEMBERS)), nowNanos);
 
-    boolean noLeader = persistent && attempt.requiresLeader() && facts.leaderId() == 0;
+    boolean noLeader = redirectTimedOut && attempt.requiresLeader() && facts.leaderId() == 0;
     if (kind == CallKind.LOGIN) {
       // A Go client reopens a watch only after a successful login, so the login must report the
       // quorum loss in place of the watch.
-      return noLeader && retries.age(attempt.anyLogin(), nowNanos).isPresent()
+      return noLeader && retries.timeSinceFirstRejection(attempt.toLoginKey(), nowNanos).isPresent()
           ? new Verdict.NoLeader()
           : new Verdict.Reject(delay);
     }
@@ -144,7 +144,7 @@ final class RedirectPolicy {
       // The client does not retry after "no leader", so the next equal write is a new request.
       retries.forget(attempt);
     }
-    return noLeader || (persistent && kind == CallKind.WATCH)
+    return noLeader || (redirectTimedOut && kind == CallKind.WATCH)
         ? new Verdict.Serve(true)
         : new Verdict.Reject(delay);
   }
@@ -153,7 +153,7 @@ final class RedirectPolicy {
   ///
   /// @param waited how long the call has waited while the member was sick
   /// @param draining whether the call's connection is being closed
-  boolean ends(
+  boolean shouldAbortCall(
       Attempt.Call call,
       CallKind kind,
       boolean readmitted,
@@ -161,13 +161,13 @@ final class RedirectPolicy {
       boolean draining,
       long nowNanos) {
     boolean graceOver = waited.compareTo(GRACE) >= 0;
-    if (canForward(kind) && !graceOver) {
+    if (canForwardToLeader(kind) && !graceOver) {
       return false;
     }
     if (draining) {
       return true;
     }
-    if (!helps(call.client(), kind, call.requiresLeader(), nowNanos)) {
+    if (!canRedirect(call.client(), kind, call.requiresLeader(), nowNanos)) {
       return false;
     }
     if (readmitted) {
@@ -182,7 +182,7 @@ final class RedirectPolicy {
   void onRejected(Attempt attempt, boolean retriedAtOnce, long nowNanos) {
     if (attempt.client() == ClientKind.GO) {
       if (attempt.kind() == CallKind.WATCH && attempt.requiresLeader()) {
-        retries.add(attempt.anyLogin(), LOGIN_AFTER_WATCH, nowNanos);
+        retries.recordRejection(attempt.toLoginKey(), LOGIN_AFTER_WATCH, nowNanos);
       }
     } else if (retriedAtOnce) {
       singleRetries.onRejected(attempt, nowNanos);
@@ -196,7 +196,7 @@ final class RedirectPolicy {
 
   /// Whether this member can forward the call to the leader. A member with a hung disk can still
   /// renew leases that way, which a client with only one endpoint depends on.
-  private boolean canForward(CallKind kind) {
+  private boolean canForwardToLeader(CallKind kind) {
     Sickness sickness = facts.health().getSickness();
     return kind.isForwarded()
         && facts.leaderId() != 0

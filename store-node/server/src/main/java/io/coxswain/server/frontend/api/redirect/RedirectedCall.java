@@ -58,8 +58,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       MemberFacts facts,
       CallerLoop loops,
       Clock clock,
-      Set<RedirectedCall<?, ?>> open,
-      BiConsumer<ClientKind, Sickness> count) {}
+      Set<RedirectedCall<?, ?>> openCalls,
+      BiConsumer<ClientKind, Sickness> redirectCounter) {}
 
   private final Shared shared;
   private final Attempt.Call call;
@@ -70,7 +70,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private final Streak waiting = new Streak();
 
   /// Measures how long the member has had no leader. Confined to the lane that calls
-  /// [LeaderRequired#endAll].
+  /// [LeaderRequired#closeStreams].
   private final Streak leaderless = new Streak();
 
   private Context context = Context.current();
@@ -91,7 +91,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     this.shared = shared;
     this.stream = stream;
     this.loop = shared.loops().current();
-    this.claim = transport instanceof ChunkedCall<Q, R> chunked ? chunked.claim() : null;
+    this.claim = transport instanceof ChunkedCall<Q, R> chunked ? chunked.writeClaim() : null;
     this.logsInToReopen = kind.isStream() && headers.containsKey(TOKEN);
     this.call =
         new Attempt.Call(
@@ -103,91 +103,91 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   }
 
   ServerCall.Listener<Q> start(Metadata headers, ServerCallHandler<Q, R> next) {
-    boolean defer = shared.policy().isSick() && redirectHelps();
+    boolean defer = shared.policy().isSick() && canRedirect();
     if (call.kind().isStream()) {
       context =
           context.withValues(
               WATCH_OPENED,
               opened -> watchers = opened,
               LeaderRequired.EXEMPT,
-              this::delaysNoLeader);
+              this::shouldDelayNoLeaderError);
     }
     ServerCall.Listener<Q> listener =
-        listen(
+        createListener(
             defer,
             () ->
                 defer || call.kind().isStream()
                     ? Contexts.interceptCall(context, this, headers, next)
                     : next.startCall(this, headers));
-    shared.open().add(this);
+    shared.openCalls().add(this);
     return listener;
   }
 
-  private boolean redirectHelps() {
-    return shared.policy().helps(call.client(), call.kind(), call.requiresLeader(), now());
+  private boolean canRedirect() {
+    return shared.policy().canRedirect(call.client(), call.kind(), call.requiresLeader(), now());
   }
 
-  private boolean delaysNoLeader() {
+  private boolean shouldDelayNoLeaderError() {
     return !readmitted
-        && redirectHelps()
-        && leaderless.observe(now()).compareTo(NO_LEADER_DELAY) < 0;
+        && canRedirect()
+        && leaderless.recordAndGetDuration(now()).compareTo(NO_LEADER_DELAY) < 0;
   }
 
   @Override
   void onFirstRequest() {
-    switch (shared.policy().onArrival(call.attempt(firstRequest(), now()), now())) {
+    switch (shared.policy().decideNewCall(call.toAttempt(firstRequest(), now()), now())) {
       case Verdict.Serve(boolean again) -> {
         readmitted = again;
-        serve();
+        startHandler();
       }
       case Verdict.Reject(Duration delay) ->
-          shared.loops().after(delay).execute(this::rejectOrServe);
+          shared.loops().delayedExecutor(delay).execute(this::rejectOrServe);
       case Verdict.NoLeader() -> close(WireError.NO_LEADER.status(), new Metadata());
     }
   }
 
   private void rejectOrServe() {
-    if (noteSickness() && fitsRetryBuffer()) {
-      end(true);
+    if (checkAndRecordSickness() && fitsRetryBuffer()) {
+      abortAndRedirect(true);
     } else {
-      serve();
+      startHandler();
     }
   }
 
   /// Schedules a check on the client's event loop that aborts the call if the policy says so. May
   /// be called from any thread.
-  void checkOnLoop(boolean draining) {
-    loop.execute(() -> check(draining));
+  void scheduleRedirectCheck(boolean draining) {
+    loop.execute(() -> redirectIfNeeded(draining));
   }
 
-  private void check(boolean draining) {
-    if (isOver() || isDeferred() || finishing || !noteSickness()) {
+  private void redirectIfNeeded(boolean draining) {
+    if (hasEnded() || isDeferred() || finishing || !checkAndRecordSickness()) {
       return;
     }
-    CallKind kind = call.kind().with(firstRequest());
-    if (kind.isForwarded() && (!owesResponse() || responses() != responsesSeen)) {
-      responsesSeen = responses();
+    CallKind kind = call.kind().refineByRequest(firstRequest());
+    if (kind.isForwarded() && (!isResponsePending() || sentResponseCount() != responsesSeen)) {
+      responsesSeen = sentResponseCount();
       waiting.reset();
     }
-    if (!shared.policy().ends(call, kind, readmitted, waiting.observe(now()), draining, now())
+    if (!shared.policy().shouldAbortCall(call, kind, readmitted, waiting.recordAndGetDuration(now()), draining, now())
         || !fitsRetryBuffer()) {
       return;
     }
     if (watchers != null && (call.client() == ClientKind.GO || call.client() == ClientKind.JAVA)) {
-      finish(watchers);
-    } else if (!isReading() || withdraw(kind)) {
-      end(true);
+      finishWatchStream(watchers);
+    } else if (!hasRequestedMessages() || tryWithdrawRequest(kind)) {
+      abortAndRedirect(true);
     } else if (kind == CallKind.WAITING && draining && claim != null && claim.tryWithdraw()) {
-      end(false);
+      abortAndRedirect(false);
     }
   }
 
   /// Returns whether the client can safely retry a call that its service has started. A write is
   /// withdrawn first, which fails once Raft has accepted it.
-  private boolean withdraw(CallKind kind) {
+  private boolean tryWithdrawRequest(CallKind kind) {
     return switch (kind) {
       case WATCH, KEEP_ALIVE -> true;
-      case READ, LOGIN, TIME_TO_LIVE -> firstRequest() != null && !isResponding();
+      case READ, LOGIN, TIME_TO_LIVE -> firstRequest() != null && !hasSentHeaders();
       case WRITE -> firstRequest() != null && claim != null && claim.tryWithdraw();
       case EXEMPT, LOCAL_READ, UNCLAIMED_WRITE, WAITING -> false;
     };
@@ -196,7 +196,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// Sends a watch stream's final progress notifications and then closes it. A jetcd stream is
   /// closed only if all its watchers are synced: jetcd resumes at the revision at which a watcher
   /// was created, so it would skip the events of one that is catching up.
-  private void finish(WatchStream open) {
+  private void finishWatchStream(WatchStream open) {
     boolean onlyIfSynced = call.client() == ClientKind.JAVA;
     finishing = true;
     var _ =
@@ -209,7 +209,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
                 },
                 loop);
     if (!onlyIfSynced) {
-      shared.loops().after(FINISH_MAX).execute(() -> end(true));
+      shared.loops().delayedExecutor(FINISH_MAX).execute(() -> abortAndRedirect(true));
     }
   }
 
@@ -218,13 +218,13 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   @Override
   void onFlushed() {
     if (flushing && isReady()) {
-      end(true);
+      abortAndRedirect(true);
     }
   }
 
   @Override
   void onEnded() {
-    shared.open().remove(this);
+    shared.openCalls().remove(this);
   }
 
   /// Closes the call, or drops the connection if a Patroni lease renewal fails with `UNAVAILABLE`.
@@ -236,8 +236,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     if (call.client() == ClientKind.PATRONI
         && call.kind() == CallKind.KEEP_ALIVE
         && status.getCode() == Status.Code.UNAVAILABLE
-        && !isResponding()) {
-      abandon().ifPresent(_ -> stream.refuseStream());
+        && !hasSentHeaders()) {
+      detachHandler().ifPresent(_ -> stream.refuseStream());
     } else {
       super.close(status, trailers);
     }
@@ -245,15 +245,15 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
 
   /// Aborts the call with the signal that makes its client try another member.
   ///
-  /// @param repeatable whether the call has had no effect, so that the client may retry it
-  private void end(boolean repeatable) {
-    Optional<ServerCall<Q, R>> transport = abandon();
+  /// @param retryable whether the call has had no effect, so that the client may retry it
+  private void abortAndRedirect(boolean retryable) {
+    Optional<ServerCall<Q, R>> transport = detachHandler();
     if (transport.isEmpty()) {
       return;
     }
-    boolean refuse = repeatable && !isResponding() && retriesRefusedStream();
-    shared.policy().onRejected(call.attempt(firstRequest(), now()), refuse, now());
-    shared.count().accept(call.client(), cause);
+    boolean refuse = retryable && !hasSentHeaders() && shouldRefuseStream();
+    shared.policy().onRejected(call.toAttempt(firstRequest(), now()), refuse, now());
+    shared.redirectCounter().accept(call.client(), cause);
     if (refuse) {
       stream.refuseStream();
       return;
@@ -263,7 +263,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     transport
         .get()
         .close(
-            repeatable && call.client() == ClientKind.GO
+            retryable && call.client() == ClientKind.GO
                 ? NOT_SENT
                 : Status.UNAVAILABLE.withDescription(
                     "this member is sick (%s); retry on another member".formatted(cause)),
@@ -273,7 +273,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// Whether to reject the call by refusing its stream instead of sending a status. A Go client
   /// that logs in before reopening a stream needs this: with two endpoints, it would forever log in
   /// at the healthy one and reopen at the sick one. gRPC's transparent retry sends no login.
-  private boolean retriesRefusedStream() {
+  private boolean shouldRefuseStream() {
     return switch (call.client()) {
       case GO -> logsInToReopen;
       case JAVA, PATRONI -> true;
@@ -288,7 +288,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   }
 
   /// Returns whether the member is sick, and if so stores the reason in [#cause].
-  private boolean noteSickness() {
+  private boolean checkAndRecordSickness() {
     Sickness sickness = shared.facts().health().getSickness();
     if (sickness != Sickness.NONE) {
       cause = sickness;

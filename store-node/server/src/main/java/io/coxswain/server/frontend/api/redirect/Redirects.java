@@ -57,7 +57,7 @@ public final class Redirects implements ServerInterceptor {
             loops,
             clock,
             ConcurrentHashMap.newKeySet(),
-            this::count);
+            this::recordRedirect);
   }
 
   /// Registers the watchers of the call that is being opened on this thread.
@@ -85,7 +85,7 @@ public final class Redirects implements ServerInterceptor {
   public void tick(Runnable drainConnections) {
     shared.policy().tick(shared.clock().nanoTime());
     Health health = facts.health();
-    boolean draining = enabled && drains.poll(health, shared.clock().nanoTime());
+    boolean draining = enabled && drains.tryStartDrain(health, shared.clock().nanoTime());
     if (health.getSickness() == Sickness.NONE) {
       long calls = redirected.getAndSet(0);
       if (calls > 0) {
@@ -103,7 +103,7 @@ public final class Redirects implements ServerInterceptor {
       drained.increment();
       drainConnections.run();
     }
-    shared.open().forEach(call -> call.checkOnLoop(draining));
+    shared.openCalls().forEach(call -> call.scheduleRedirectCheck(draining));
   }
 
   /// Returns the `coxswain.admin.v1.Redirect` service. The caller must add authorization.
@@ -119,7 +119,7 @@ public final class Redirects implements ServerInterceptor {
     }.bindService();
   }
 
-  private void count(ClientKind client, Sickness cause) {
+  private void recordRedirect(ClientKind client, Sickness cause) {
     metrics
         .counter(
             LimitMetric.CLIENT_REDIRECTS,

@@ -16,8 +16,8 @@ final class Retries {
   private record Series(long sinceNanos, long expiresNanos, int count) {}
 
   /// Records a rejection. An equal attempt that arrives within `window` counts as a retry.
-  synchronized void add(Attempt attempt, Duration window, long nowNanos) {
-    Series before = find(attempt, nowNanos).orElse(new Series(nowNanos, nowNanos, 0));
+  synchronized void recordRejection(Attempt attempt, Duration window, long nowNanos) {
+    Series before = findUnexpired(attempt, nowNanos).orElse(new Series(nowNanos, nowNanos, 0));
     rejected.putLast(
         attempt, new Series(before.sinceNanos(), nowNanos + window.toNanos(), before.count() + 1));
     if (rejected.size() > ENTRIES_MAX) {
@@ -26,13 +26,13 @@ final class Retries {
   }
 
   /// Returns the time since the attempt was first rejected, or empty if it is not a retry.
-  synchronized Optional<Duration> age(Attempt attempt, long nowNanos) {
-    return find(attempt, nowNanos).map(series -> Duration.ofNanos(nowNanos - series.sinceNanos()));
+  synchronized Optional<Duration> timeSinceFirstRejection(Attempt attempt, long nowNanos) {
+    return findUnexpired(attempt, nowNanos).map(series -> Duration.ofNanos(nowNanos - series.sinceNanos()));
   }
 
   /// Consumes one recorded rejection of an equal attempt. Returns false if none is left.
-  synchronized boolean takeOne(Attempt attempt, long nowNanos) {
-    Optional<Series> found = find(attempt, nowNanos).filter(series -> series.count() > 0);
+  synchronized boolean tryConsumeRejection(Attempt attempt, long nowNanos) {
+    Optional<Series> found = findUnexpired(attempt, nowNanos).filter(series -> series.count() > 0);
     found.ifPresent(series ->
         rejected.put(
             attempt, new Series(series.sinceNanos(), series.expiresNanos(), series.count() - 1)));
@@ -47,7 +47,7 @@ final class Retries {
     rejected.clear();
   }
 
-  private Optional<Series> find(Attempt attempt, long nowNanos) {
+  private Optional<Series> findUnexpired(Attempt attempt, long nowNanos) {
     return Optional.ofNullable(rejected.get(attempt))
         .filter(series -> series.expiresNanos() - nowNanos >= 0);
   }

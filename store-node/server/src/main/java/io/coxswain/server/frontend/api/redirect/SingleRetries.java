@@ -24,7 +24,7 @@ final class SingleRetries {
 
   synchronized void onRejected(Attempt attempt, long nowNanos) {
     boolean java = attempt.client() == ClientKind.JAVA;
-    expected.add(attempt, java ? JAVA_RETRY : PATRONI_RETRY, nowNanos);
+    expected.recordRejection(attempt, java ? JAVA_RETRY : PATRONI_RETRY, nowNanos);
     if (java && samples.size() < CONNECTIONS_MAX) {
       samples.putIfAbsent(attempt.source(), new Sample(attempt, nowNanos + JAVA_RETRY.toNanos()));
     }
@@ -33,15 +33,15 @@ final class SingleRetries {
   /// Returns whether the attempt is an expected retry, and if so stops expecting it. A read from a
   /// client with other endpoints never counts: equal reads are common, and jetcd itself retries a
   /// failed read.
-  synchronized boolean isRetry(Attempt attempt, long nowNanos) {
+  synchronized boolean tryConsumeExpectedRetry(Attempt attempt, long nowNanos) {
     Sample sample = samples.get(attempt.source());
     if (sample != null && sample.isOverdue(nowNanos)) {
-      return attempt.kind() != CallKind.READ && expected.takeOne(attempt, nowNanos);
+      return attempt.kind() != CallKind.READ && expected.tryConsumeRejection(attempt, nowNanos);
     }
     if (sample != null && sample.attempt().equals(attempt)) {
       samples.remove(attempt.source());
     }
-    return expected.takeOne(attempt, nowNanos);
+    return expected.tryConsumeRejection(attempt, nowNanos);
   }
 
   synchronized void clear() {

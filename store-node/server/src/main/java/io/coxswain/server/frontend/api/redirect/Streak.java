@@ -2,7 +2,7 @@ package io.coxswain.server.frontend.api.redirect;
 
 import java.time.Duration;
 
-/// Measures how long a condition has been continuously true. Call [#observe] at least twice a
+/// Measures how long a condition has been continuously true. Call [#recordAndGetDuration] at least twice a
 /// second while it is true; a gap of over 2 s restarts the measurement. Not thread-safe.
 final class Streak {
   private static final long GAP_NANOS_MAX = Duration.ofSeconds(2).toNanos();
@@ -11,7 +11,7 @@ final class Streak {
   private long sinceNanos;
   private long lastNanos;
 
-  Duration observe(long nowNanos) {
+  Duration recordAndGetDuration(long nowNanos) {
     if (!running || nowNanos - lastNanos > GAP_NANOS_MAX) {
       running = true;
       sinceNanos = nowNanos;

@@ -58,11 +58,11 @@ public final class AnswerBudget {
     this.large = new Queue(ledger.bytesMax(Share.ANSWERS) / 2);
   }
 
-  Queue small() {
+  Queue smallResponseQueue() {
     return small;
   }
 
-  Queue large() {
+  Queue largeResponseQueue() {
     return large;
   }
 
@@ -167,7 +167,7 @@ public final class AnswerBudget {
       List<Grant> late;
       List<Grant> unread;
       synchronized (this) {
-        late = pool.timedOut();
+        late = pool.timedOutEntries();
         late.forEach(pool::cancel);
         unread = revokeStalled(clock.nanoTime());
         unread.addAll(revokeSlowOfLargestHolder());
@@ -181,11 +181,11 @@ public final class AnswerBudget {
     /// Selects slow responses of the largest holder to abort, so that a waiting holder that has no
     /// memory is served before it times out.
     private List<Grant> revokeSlowOfLargestHolder() {
-      Grant starved = pool.starvedWithoutMemory();
+      Grant starved = pool.findStarvedEntryOfEmptyHolder();
       List<Grant> slow = new ArrayList<>();
       if (starved != null) {
         long missing = pool.used() + starved.bytes() - bytesMax;
-        for (Grant grant : pool.evictableFor(starved)) {
+        for (Grant grant : pool.evictionCandidatesFor(starved)) {
           if (missing > 0 && !grant.revoked && !grant.building) {
             grant.revoked = true;
             slow.add(grant);
@@ -201,7 +201,7 @@ public final class AnswerBudget {
     private List<Grant> revokeStalled(long now) {
       long wanted = pool.congestedBytes();
       List<Grant> longestStalledFirst =
-          pool.granted().stream()
+          pool.grantedEntries().stream()
               .filter(each -> !each.building)
               .sorted(comparingLong(each -> -each.stalledNanos(now)))
               .toList();

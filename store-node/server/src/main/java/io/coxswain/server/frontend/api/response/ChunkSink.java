@@ -15,7 +15,7 @@ public interface ChunkSink {
   ThreadLocal<CallOrigin> ON_BEHALF_OF = ThreadLocal.withInitial(() -> CallOrigin.INTERNAL);
 
   /// The origin of the call that is being opened on this thread.
-  static CallOrigin openingOrigin() {
+  static CallOrigin currentCallOrigin() {
     ChunkSink stream = OPENING.get();
     return stream == null ? ON_BEHALF_OF.get() : stream.origin();
   }
@@ -70,11 +70,11 @@ public interface ChunkSink {
   /// Receives the outcome of writing a chunk.
   @FunctionalInterface
   interface Sent {
-    void done(boolean success);
+    void onComplete(boolean success);
 
     /// Reports that part of the chunk has been written.
     ///
     /// @param next the size of the next write in bytes
-    default void progress(long next) {}
+    default void onProgress(long next) {}
   }
 }

@@ -19,7 +19,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
   private final @Nullable ChunkSink sink;
   private final LongConsumer sentBytes;
-  private final CallOrigin origin = ChunkSink.openingOrigin();
+  private final CallOrigin origin = ChunkSink.currentCallOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private final WriteClaim claim = new WriteClaim();
   private @Nullable Pieces chunks;
@@ -54,16 +54,16 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onCancel() {
-        end();
+        markEnded();
         super.onCancel();
       }
 
       @Override
       public void onComplete() {
         if (sink == null) {
-          end();
+          markEnded();
         } else {
-          sink.whenConsumed(ChunkedCall.this::end);
+          sink.whenConsumed(ChunkedCall.this::markEnded);
         }
         super.onComplete();
       }
@@ -75,11 +75,11 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   /// Returns the claim through which a redirect can withdraw this call's write.
-  public WriteClaim claim() {
+  public WriteClaim writeClaim() {
     return claim;
   }
 
-  private void end() {
+  private void markEnded() {
     List<Runnable> actions;
     synchronized (whenEnded) {
       ended = true;

@@ -17,7 +17,7 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
   private final ServerCallStreamObserver<R> call;
   private final UnaryOperator<R> complete;
   private final ChunkedCall<?, ?> stream = ChunkedResponses.current();
-  private volatile boolean gone;
+  private volatile boolean closed;
 
   /// Wraps the current call. Construct it in the gRPC handler, because it reads the call's context.
   ///
@@ -30,7 +30,7 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
     // Without a cancel handler, sending to a cancelled call throws.
     call.setOnCancelHandler(() -> {});
     stream.whenEnded(() -> {
-      gone = true;
+      closed = true;
       exports.wake();
     });
   }
@@ -42,7 +42,7 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
 
   @Override
   public boolean isClosed() {
-    return gone;
+    return closed;
   }
 
   @Override

@@ -16,26 +16,26 @@ public final class Headers {
   }
 
   /// Returns a header with the given revision.
-  public ResponseHeader at(long revision) {
-    return at(revision, facts.raftTerm());
+  public ResponseHeader atRevision(long revision) {
+    return atRevision(revision, facts.raftTerm());
   }
 
   /// Returns the header for an applied write.
   public ResponseHeader of(Applied applied) {
-    return at(applied.revision(), applied.raftTerm());
+    return atRevision(applied.revision(), applied.raftTerm());
   }
 
   /// Returns a header with the current revision.
-  public ResponseHeader now() {
-    return at(kv.currentRevision());
+  public ResponseHeader atCurrentRevision() {
+    return atRevision(kv.currentRevision());
   }
 
   /// Returns a header with revision 0, as in etcd's membership responses.
   public ResponseHeader withoutRevision() {
-    return at(0);
+    return atRevision(0);
   }
 
-  private ResponseHeader at(long revision, long raftTerm) {
+  private ResponseHeader atRevision(long revision, long raftTerm) {
     return ResponseHeader.newBuilder()
         .setClusterId(facts.clusterId())
         .setMemberId(facts.memberId())

@@ -29,24 +29,24 @@ public final class LeaseAnswers {
   private final Headers headers;
   private final AnswerBudget budget;
   private final CallerLoop loops;
-  private final WholeAnswers answers;
+  private final WholeAnswers responses;
 
   public LeaseAnswers(LeaseReads leases, Headers headers, AnswerBudget budget, CallerLoop loops) {
     this.leases = leases;
     this.headers = headers;
     this.budget = budget;
     this.loops = loops;
-    this.answers = new WholeAnswers(budget, loops);
+    this.responses = new WholeAnswers(budget, loops);
   }
 
   /// The ids of all leases.
   public CompletableFuture<LeaseLeasesResponse> listLeases(ChunkedCall<?, ?> call) {
-    return answers.buildWithinBudget(
+    return responses.buildWithinBudget(
         (long) BUILT_LEASE_BYTES * leases.count(),
         call,
         () -> {
           LeaseLeasesResponse.Builder response =
-              LeaseLeasesResponse.newBuilder().setHeader(headers.now());
+              LeaseLeasesResponse.newBuilder().setHeader(headers.atCurrentRevision());
           leases.list().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
           return CompletableFuture.completedFuture(response.build());
         });
@@ -57,15 +57,15 @@ public final class LeaseAnswers {
   public CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
       LeaseTimeToLiveRequest request, ChunkedCall<?, ?> call) {
     var loop = loops.current();
-    long bytes = keys(request).stream().mapToLong(key -> (long) key.size() + BUILT_KEY_BYTES).sum();
-    if (bytes > budget.large().bytesMax()) {
+    long bytes = keysIfRequested(request).stream().mapToLong(key -> (long) key.size() + BUILT_KEY_BYTES).sum();
+    if (bytes > budget.largeResponseQueue().bytesMax()) {
       return CompletableFuture.failedFuture(TooLarge.LEASE_KEYS.toException());
     }
-    return answers.buildWithinBudget(
+    return responses.buildWithinBudget(
         bytes,
         call,
         () ->
-            RequestFailed.attempt(() -> leases.timeToLive(request.getID()))
+            RequestFailed.catchRejection(() -> leases.timeToLive(request.getID()))
                 .thenApplyAsync(found -> buildResponse(request, found), loop));
   }
 
@@ -73,15 +73,15 @@ public final class LeaseAnswers {
       LeaseTimeToLiveRequest request, Optional<TimeToLive> found) {
     LeaseTimeToLiveResponse.Builder response =
         LeaseTimeToLiveResponse.newBuilder()
-            .setHeader(headers.now())
+            .setHeader(headers.atCurrentRevision())
             .setID(request.getID())
             .setTTL(found.map(TimeToLive::remainingSeconds).orElse(NO_SUCH_LEASE_TTL));
     found.ifPresent(
-        lease -> response.setGrantedTTL(lease.grantedSeconds()).addAllKeys(keys(request)));
+        lease -> response.setGrantedTTL(lease.grantedSeconds()).addAllKeys(keysIfRequested(request)));
     return response.build();
   }
 
-  private List<ByteString> keys(LeaseTimeToLiveRequest request) {
+  private List<ByteString> keysIfRequested(LeaseTimeToLiveRequest request) {
     return request.getKeys() ? leases.keys(request.getID()) : List.of();
   }
 }

@@ -42,7 +42,7 @@ public final class RangeAnswers {
     if (request.getRangeEnd().isEmpty()) {
       return readWithinBudget(query, call);
     }
-    if (!budget.small().isFull(call.origin().holder())) {
+    if (!budget.smallResponseQueue().isFull(call.origin().holder())) {
       try {
         return readWhole(query, QUICK, call);
       } catch (KvReads.AnswerTooLarge _) {
@@ -51,17 +51,17 @@ public final class RangeAnswers {
     }
     return CompletableFuture.completedFuture(query)
         .thenComposeAsync(
-            same -> readWithinBudget(same, call), loops.background(call.origin().holder()));
+            same -> readWithinBudget(same, call), loops.backgroundExecutor(call.origin().holder()));
   }
 
   private CompletableFuture<RangeResult> readWithinBudget(
       RangeQuery query, ChunkedCall<?, ?> call) {
-    if (!budget.small().isFull(call.origin().holder())) {
+    if (!budget.smallResponseQueue().isFull(call.origin().holder())) {
       return readWholeOrChunked(query, call);
     }
     // Reserve the maximum, because the size is unknown until the response is built.
     return budget
-        .small()
+        .smallResponseQueue()
         .reserve(AnswerBudget.SMALL_BYTES_MAX, false, call)
         .thenComposeAsync(
             grant -> {
@@ -71,7 +71,7 @@ public final class RangeAnswers {
                 grant.release();
               }
             },
-            loops.background(call.origin().holder()));
+            loops.backgroundExecutor(call.origin().holder()));
   }
 
   private CompletableFuture<RangeResult> readWholeOrChunked(
@@ -87,24 +87,24 @@ public final class RangeAnswers {
   private CompletableFuture<RangeResult> readWhole(
       RangeQuery query, ReadCost max, ChunkedCall<?, ?> call) {
     RangeAnswer found = kv.range(query, max);
-    RangeResponse response = RangeTranslation.toResponse(found, headers.at(found.revision()));
+    RangeResponse response = RangeTranslation.toResponse(found, headers.atRevision(found.revision()));
     int bytes = response.getSerializedSize();
     if (bytes > AnswerBudget.TINY_BYTES_MAX) {
-      call.whenEnded(budget.small().reserveNow(bytes, call)::release);
+      call.whenEnded(budget.smallResponseQueue().reserveNow(bytes, call)::release);
     }
     return CompletableFuture.completedFuture(new RangeResult.Whole(response));
   }
 
   private CompletableFuture<RangeResult> prepareChunked(RangeQuery query, ChunkedCall<?, ?> call) {
-    Executor loop = loops.background(call.origin().holder());
+    Executor loop = loops.backgroundExecutor(call.origin().holder());
     return budget
-        .large()
+        .largeResponseQueue()
         .reserve(RangePieces.CHUNK_BYTES, false, call)
         .thenComposeAsync(
             grant -> {
               call.whenEnded(grant::release);
               grant.markBuilding();
-              RangeScan scan = kv.scan(query, budget.large().bytesMax() / 4);
+              RangeScan scan = kv.scan(query, budget.largeResponseQueue().bytesMax() / 4);
               call.whenEnded(scan::close);
               return SteppedScan.prepare(scan, loop)
                   .thenApply(prepared -> chunkedResult(prepared, grant, call, loop));
@@ -114,9 +114,9 @@ public final class RangeAnswers {
 
   private RangeResult chunkedResult(
       RangeScan prepared, AnswerBudget.Grant grant, ChunkedCall<?, ?> call, Executor loop) {
-    var header = headers.at(prepared.summary().revision());
+    var header = headers.atRevision(prepared.summary().revision());
     RangePieces chunks = new RangePieces(prepared, header, grant, loop);
-    call.whenEnded(chunks::end);
+    call.whenEnded(chunks::close);
     if (chunks.messageBytes() > Integer.MAX_VALUE || !call.canSendChunks()) {
       throw TooLarge.MESSAGE.toException();
     }

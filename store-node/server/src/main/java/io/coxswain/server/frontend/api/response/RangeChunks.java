@@ -82,12 +82,12 @@ public final class RangeChunks {
       fail(failure);
       return;
     }
-    scan(request);
+    openScan(request);
   }
 
   /// Opens the scan. If the request has a sort target but no sort order, a small range is sorted,
   /// as in etcd. A large range is returned in key order, whereas etcd sorts each chunk.
-  private void scan(RangeRequest wanted) {
+  private void openScan(RangeRequest wanted) {
     boolean sorted = wanted.getSortTarget() != RangeRequest.SortTarget.KEY;
     try {
       authorize.run(); // Authorize first, because the scan's errors reveal which revisions exist.
@@ -95,12 +95,12 @@ public final class RangeChunks {
       call.whenEnded(begun::close);
       authorize.run(); // Authorize again, after the scan has fixed its revision.
       replies.whenCompleteOnLoop(
-          SteppedScan.prepare(begun, replies.loops().background(call.origin().holder())),
+          SteppedScan.prepare(begun, replies.loops().backgroundExecutor(call.origin().holder())),
           (found, failure) -> {
             if (sorted && failure instanceof RequestFailed && !done) {
               // The range is too large to sort (the only RequestFailed from SteppedScan), so scan
               // it in key order.
-              scan(wanted.toBuilder().clearSortTarget().build());
+              openScan(wanted.toBuilder().clearSortTarget().build());
             } else {
               onPrepared(found, failure);
             }
@@ -117,16 +117,16 @@ public final class RangeChunks {
     }
     scan = found;
     bytesLeft = found.summary().messageBytes();
-    call.whenEnded(this::end);
+    call.whenEnded(this::onCallEnded);
     sendWhenReady();
   }
 
-  private void end() {
+  private void onCallEnded() {
     done = true;
-    release();
+    releaseChunkMemory();
   }
 
-  private void release() {
+  private void releaseChunkMemory() {
     if (grant != null) {
       grant.release();
       grant = null;
@@ -137,7 +137,7 @@ public final class RangeChunks {
   /// built as background steps, so that a fast reader cannot monopolize the event loop.
   private void sendWhenReady() {
     if (scan != null && !done && !waiting && client.isReady()) {
-      release();
+      releaseChunkMemory();
       CompletableFuture<AnswerBudget.Grant> reservation =
           budget
               .queueFor(scan.summary().messageBytes())
@@ -146,7 +146,7 @@ public final class RangeChunks {
       Executor steps =
           lastBytes == 0 && reservation.isDone()
               ? Runnable::run
-              : replies.loops().background(call.origin().holder());
+              : replies.loops().backgroundExecutor(call.origin().holder());
       var _ = reservation.thenAccept(AnswerBudget.Grant::markBuilding);
       var _ =
           reservation.whenCompleteAsync(

@@ -44,7 +44,7 @@ final class RangePieces implements ChunkedCall.Pieces {
   private boolean begun;
   private boolean ended;
 
-  /// @param scan is closed by [#end()]
+  /// @param scan is closed by [#close()]
   /// @param grant the memory for the first chunk
   /// @param loop the client's event loop
   RangePieces(RangeScan scan, ResponseHeader header, AnswerBudget.Grant grant, Executor loop) {
@@ -62,7 +62,7 @@ final class RangePieces implements ChunkedCall.Pieces {
   }
 
   /// Releases the scan and the memory. Called when the call ends.
-  void end() {
+  void close() {
     ended = true;
     scan.close();
     grant.release();
@@ -79,7 +79,7 @@ final class RangePieces implements ChunkedCall.Pieces {
   public void send(ChunkSink sink, ChunkSink.Sent onDone) {
     loop.execute(() -> {
       if (ended) {
-        onDone.done(false);
+        onDone.onComplete(false);
       } else {
         sendNext(sink, onDone);
       }
@@ -100,7 +100,7 @@ final class RangePieces implements ChunkedCall.Pieces {
         Faults.logUnexpected(failed);
       }
       current.release();
-      onDone.done(false);
+      onDone.onComplete(false);
       return;
     }
     lastBytes = Math.max(chunk.size(), CHUNK_BYTES);
@@ -116,19 +116,19 @@ final class RangePieces implements ChunkedCall.Pieces {
         rest.substring(0, length),
         new ChunkSink.Sent() {
           @Override
-          public void progress(long next) {
+          public void onProgress(long next) {
             current.recordProgress(next);
           }
 
           @Override
-          public void done(boolean success) {
+          public void onComplete(boolean success) {
             if (success && length < rest.size()) {
               sendSlices(rest.substring(length), current, sink, onDone);
               return;
             }
             current.release();
             if (!success || ended || keyValueBytesLeft == 0) {
-              onDone.done(success);
+              onDone.onComplete(success);
             } else {
               reserveAndSendNext(current, sink, onDone);
             }
@@ -158,7 +158,7 @@ final class RangePieces implements ChunkedCall.Pieces {
     List<KeyValue> keys = new ArrayList<>();
     int length = 0;
     while (keyValueBytesLeft > 0 && length < CHUNK_BYTES) {
-      keys.add(next());
+      keys.add(nextKeyValue());
       int size = computeMessageSize(RangeResponse.KVS_FIELD_NUMBER, keys.getLast());
       length += size;
       keyValueBytesLeft -= size;
@@ -187,7 +187,7 @@ final class RangePieces implements ChunkedCall.Pieces {
     return UnsafeByteOperations.unsafeWrap(bytes, 0, out.getTotalBytesWritten());
   }
 
-  private KeyValue next() {
+  private KeyValue nextKeyValue() {
     KeyValue next = scan.next();
     if (next == null || keyValueBytesLeft < next.getSerializedSize()) {
       throw new IllegalStateException(

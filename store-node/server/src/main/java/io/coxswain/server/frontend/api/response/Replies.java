@@ -37,7 +37,7 @@ public final class Replies {
     call.setOnCancelHandler(() -> {});
     whenCompleteOnLoop(
         future,
-        (value, failure) -> finish(call, value, failure, translate, StreamObserver::onNext));
+        (value, failure) -> completeCall(call, value, failure, translate, StreamObserver::onNext));
   }
 
   /// Waits for `readable`, and then responds with the result of `response`. `response` is called on the
@@ -65,7 +65,7 @@ public final class Replies {
           CompletableFuture<A> result =
               failure == null ? response.get() : CompletableFuture.failedFuture(failure);
           whenCompleteOnLoop(
-              result, (value, failed) -> finish(call, value, failed, Function.<A>identity(), send));
+              result, (value, failed) -> completeCall(call, value, failed, Function.<A>identity(), send));
         });
   }
 
@@ -94,7 +94,7 @@ public final class Replies {
   }
 
   @SuppressWarnings("NullAway") // Void futures carry null; their translations ignore it
-  private static <A, M, R> void finish(
+  private static <A, M, R> void completeCall(
       ServerCallStreamObserver<R> call,
       @Nullable A value,
       @Nullable Throwable failure,

@@ -16,16 +16,16 @@ final class SteppedScan {
   ///     limit; the scan is closed after any failure
   static CompletableFuture<RangeScan> prepare(RangeScan scan, Executor loop) {
     CompletableFuture<RangeScan> prepared = new CompletableFuture<>();
-    step(scan, loop, prepared);
+    runStep(scan, loop, prepared);
     return prepared;
   }
 
-  private static void step(RangeScan scan, Executor loop, CompletableFuture<RangeScan> prepared) {
+  private static void runStep(RangeScan scan, Executor loop, CompletableFuture<RangeScan> prepared) {
     try {
       if (scan.prepare()) {
         prepared.complete(scan);
       } else {
-        loop.execute(() -> step(scan, loop, prepared));
+        loop.execute(() -> runStep(scan, loop, prepared));
       }
     } catch (RuntimeException failed) {
       scan.close();

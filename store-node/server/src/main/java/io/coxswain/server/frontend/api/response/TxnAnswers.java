@@ -25,18 +25,18 @@ public final class TxnAnswers {
     this.headers = headers;
     this.budget = budget;
     this.loops = loops;
-    this.cost = new TxnCost(kv, budget.large().bytesMax());
+    this.cost = new TxnCost(kv, budget.largeResponseQueue().bytesMax());
   }
 
   /// Executes a read-only transaction once there is memory for its response.
   ///
   /// @throws io.coxswain.server.base.fault.RequestFailed if the response can never fit
-  public CompletableFuture<TxnResponse> read(TxnRequest request, ChunkedCall<?, ?> call) {
+  public CompletableFuture<TxnResponse> executeReadOnly(TxnRequest request, ChunkedCall<?, ?> call) {
     long bytes = responseBytes(request, 0);
     if (!needsPermit(bytes)) {
       return CompletableFuture.completedFuture(execute(request));
     }
-    return reserve(bytes, call)
+    return reserveMemory(bytes, call)
         .thenApply(permit -> {
           TxnResponse response = execute(request);
           permit.recordProgress(0);
@@ -46,7 +46,7 @@ public final class TxnAnswers {
 
   private TxnResponse execute(TxnRequest request) {
     TxnResponse response = ReadOnlyTxn.execute(kv, request);
-    return response.toBuilder().setHeader(headers.at(response.getHeader().getRevision())).build();
+    return response.toBuilder().setHeader(headers.atRevision(response.getHeader().getRevision())).build();
   }
 
   /// Estimates the response size of a validated transaction.
@@ -55,20 +55,20 @@ public final class TxnAnswers {
   ///     limit
   /// @throws io.coxswain.server.base.fault.RequestFailed if the response can never fit
   public long responseBytes(TxnRequest request, long spentNanos) {
-    return estimate(() -> cost.responseBytes(request, spentNanos));
+    return estimateOrReject(() -> cost.responseBytes(request, spentNanos));
   }
 
   /// Estimates the size of the previous value that a put returns.
   public long responseBytes(PutRequest request) {
-    return request.getPrevKv() ? estimate(() -> cost.responseBytes(request)) : 0;
+    return request.getPrevKv() ? estimateOrReject(() -> cost.responseBytes(request)) : 0;
   }
 
   /// Estimates the size of the previous values that a deletion returns.
   public long responseBytes(DeleteRangeRequest request) {
-    return request.getPrevKv() ? estimate(() -> cost.responseBytes(request)) : 0;
+    return request.getPrevKv() ? estimateOrReject(() -> cost.responseBytes(request)) : 0;
   }
 
-  private static long estimate(LongSupplier bytes) {
+  private static long estimateOrReject(LongSupplier bytes) {
     try {
       return bytes.getAsLong();
     } catch (KvReads.AnswerTooLarge _) {
@@ -82,7 +82,7 @@ public final class TxnAnswers {
   }
 
   /// Waits for memory for a response, and completes on the caller's loop. The permit is released when the call ends.
-  public CompletableFuture<ResponsePermit> reserve(long bytes, ChunkedCall<?, ?> call) {
+  public CompletableFuture<ResponsePermit> reserveMemory(long bytes, ChunkedCall<?, ?> call) {
     return budget
         .queueFor(bytes)
         .reserve(bytes, false, call)
@@ -92,6 +92,6 @@ public final class TxnAnswers {
               grant.markBuilding();
               return grant;
             },
-            loops.background(call.origin().holder()));
+            loops.backgroundExecutor(call.origin().holder()));
   }
 }

@@ -35,7 +35,7 @@ final class TxnCost {
   /// @throws KvReads.AnswerTooLarge if the transaction exceeds the memory or time limit
   long responseBytes(TxnRequest txn, long spentNanos) {
     ReadCost left = max.minus(new ReadCost(0, spentNanos));
-    new Comparing(left.nanos()).chargeAll(txn);
+    new Comparing(left.nanos()).chargeComparisons(txn);
     try {
       ReadCost small =
           new ReadCost(Math.min(max.bytes(), AnswerBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
@@ -64,7 +64,7 @@ final class TxnCost {
       nanosLeft = nanosMax;
     }
 
-    void chargeAll(TxnRequest txn) {
+    void chargeComparisons(TxnRequest txn) {
       for (Compare compare : txn.getCompareList()) {
         nanosLeft -= Comparison.estimateNanos(kv, compare, nanosLeft);
         if (nanosLeft < 0) {
@@ -78,7 +78,7 @@ final class TxnCost {
     private void chargeNested(List<RequestOp> branch) {
       for (RequestOp operation : branch) {
         if (operation.hasRequestTxn()) {
-          chargeAll(operation.getRequestTxn());
+          chargeComparisons(operation.getRequestTxn());
         }
       }
     }
@@ -137,7 +137,7 @@ final class TxnCost {
 
     private void add(RangeQuery query) {
       try {
-        left = left.minus(kv.cost(query, left));
+        left = left.minus(kv.estimateCost(query, left));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture _) {
         // Charge nothing. At apply time the range is either rejected, or its revision exists by
         // then.

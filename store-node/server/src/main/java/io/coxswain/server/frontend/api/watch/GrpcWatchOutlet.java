@@ -43,7 +43,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   }
 
   @Override
-  public String client() {
+  public String clientAddress() {
     return call == null ? "" : SampledCall.addressOf(call);
   }
 
@@ -58,14 +58,14 @@ public final class GrpcWatchOutlet implements WatchOutlet {
       return;
     }
     if (call != null
-        && call.canSendLarge()
+        && call.canBypassGrpc()
         && notice instanceof Notice.Events events
         && Iterables.any(events.events(), SharedEvent::isLarge)) {
       sendLarge(events, call);
       return;
     }
     WatchResponse message = toWire(notice, headers);
-    boolean packed = call != null && call.wouldPack(message);
+    boolean packed = call != null && call.wouldShareBuffer(message);
     client.onNext(message);
     unread.recordSent(message.getSerializedSize(), packed);
   }
@@ -76,7 +76,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
             new Notice.Events(notice.watchId(), notice.revision(), List.of(), notice.fragment()),
             headers);
     List<SharedEvent> events = notice.events().stream().map(sharedEvents::of).toList();
-    watchCall.sendLarge(envelope, events);
+    watchCall.sendLargeEvents(envelope, events);
     unread.recordSent(events);
   }
 
@@ -133,7 +133,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   static WatchResponse toWire(Notice notice, Headers headers) {
     WatchResponse.Builder response =
         WatchResponse.newBuilder()
-            .setHeader(headers.at(notice.revision()))
+            .setHeader(headers.atRevision(notice.revision()))
             .setWatchId(notice.watchId());
     return switch (notice) {
       case Notice.Created _ -> response.setCreated(true).build();

@@ -81,7 +81,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
       public <Q, R> ServerCall.Listener<Q> interceptCall(
           ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         ChunkSink sink = ChunkSink.OPENING.get();
-        Context held = Context.current().withValue(HOLDER, ChunkSink.openingOrigin().holder());
+        Context held = Context.current().withValue(HOLDER, ChunkSink.currentCallOrigin().holder());
         if (sink == null) {
           return Contexts.interceptCall(held, call, headers, next);
         }
@@ -107,13 +107,13 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onReady() {
-        sendWaiting();
+        sendQueuedMessages();
         notifyIfReady();
       }
 
       @Override
       public void onCancel() {
-        end();
+        markEnded();
         super.onCancel();
       }
     };
@@ -127,18 +127,18 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   @Override
   public synchronized void sendMessage(R message) {
     MessageLite envelope = (MessageLite) message;
-    if (waiting.isEmpty() && !wouldPack(envelope)) {
+    if (waiting.isEmpty() && !wouldShareBuffer(envelope)) {
       begun = true;
       super.sendMessage(message);
     } else {
-      add(framed(envelope, List.of()));
+      enqueue(frameMessage(envelope, List.of()));
     }
   }
 
   /// Whether this message, sent now, would share its buffer with others.
-  synchronized boolean wouldPack(MessageLite message) {
+  synchronized boolean wouldShareBuffer(MessageLite message) {
     return begun
-        && canSendLarge()
+        && canBypassGrpc()
         && message.getSerializedSize() + PREFIX_BYTES < SMALL_BYTES
         && !isReady();
   }
@@ -147,25 +147,25 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return fromGoClient;
   }
 
-  /// Whether [#sendLarge] is supported. It is not for a client of the JSON gateway.
-  boolean canSendLarge() {
+  /// Whether [#sendLargeEvents] is supported. It is not for a client of the JSON gateway.
+  boolean canBypassGrpc() {
     return sink.acceptsAnyMessage();
   }
 
   /// Sends a message followed by its large events. It must not be the stream's first message, which
   /// triggers the headers.
-  void sendLarge(WatchResponse envelope, List<SharedEvent> events) {
-    add(framed(envelope, events));
+  void sendLargeEvents(WatchResponse envelope, List<SharedEvent> events) {
+    enqueue(frameMessage(envelope, events));
   }
 
-  private synchronized void add(ByteString message) {
+  private synchronized void enqueue(ByteString message) {
     if (ended) {
       return;
     }
     waiting.add(message);
     sentBytes.accept(message.size() - PREFIX_BYTES);
     if (waiting.size() == 1) {
-      loop.execute(this::sendWaiting);
+      loop.execute(this::sendQueuedMessages);
     }
   }
 
@@ -182,18 +182,18 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   @Override
   public void close(Status status, Metadata trailers) {
-    end();
+    markEnded();
     super.close(status, trailers);
   }
 
-  private synchronized void end() {
+  private synchronized void markEnded() {
     ended = true;
     waiting.clear();
   }
 
   /// Writes the queued messages. It runs on the client's event loop, where gRPC writes too, so
   /// later messages cannot overtake them.
-  private void sendWaiting() {
+  private void sendQueuedMessages() {
     for (ByteString next = nextChunk(); next != null; next = nextChunk()) {
       sink.send(next, _ -> onWriteDone());
     }
@@ -228,7 +228,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Adds gRPC's message framing, without copying the events.
   ///
   /// @param envelope the fields that precede the events
-  private static ByteString framed(MessageLite envelope, List<SharedEvent> events) {
+  private static ByteString frameMessage(MessageLite envelope, List<SharedEvent> events) {
     int length = envelope.getSerializedSize();
     for (SharedEvent event : events) {
       length += event.bytes().size();
@@ -252,7 +252,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     synchronized (this) {
       writesInFlight--;
       if (!waiting.isEmpty()) {
-        loop.execute(this::sendWaiting);
+        loop.execute(this::sendQueuedMessages);
       }
     }
     notifyIfReady();

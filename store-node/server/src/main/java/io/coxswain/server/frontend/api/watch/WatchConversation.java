@@ -60,7 +60,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
     }
     try {
       switch (request.getRequestUnionCase()) {
-        case CREATE_REQUEST -> create(request.getCreateRequest());
+        case CREATE_REQUEST -> createWatcher(request.getCreateRequest());
         case CANCEL_REQUEST -> stream.cancel(request.getCancelRequest().getWatchId());
         case PROGRESS_REQUEST -> stream.requestProgress();
         // An unknown command does not end the stream: it may be a newer client's.
@@ -81,20 +81,20 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
   @Override
   public void onCompleted() {}
 
-  private void create(WatchCreateRequest request) {
+  private void createWatcher(WatchCreateRequest request) {
     if (request.getStartRevision() < 0) {
-      refuse(WireError.COMPACTED.text());
+      rejectWatcher(WireError.COMPACTED.text());
       return;
     }
     if ((long) request.getKey().size() + request.getRangeEnd().size() > keyBytesMax) {
-      refuse(WireError.REQUEST_TOO_LARGE.text());
+      rejectWatcher(WireError.REQUEST_TOO_LARGE.text());
       return;
     }
     ByteString from = request.getKey().isEmpty() ? SMALLEST_KEY : request.getKey();
     try {
-      access.require(caller, request.toBuilder().setKey(from).build());
+      access.requireAuthorized(caller, request.toBuilder().setKey(from).build());
     } catch (RequestFailed denied) {
-      refuse(toGoErrorText(denied));
+      rejectWatcher(toGoErrorText(denied));
       return;
     }
     stream.create(
@@ -110,7 +110,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
             request.getFragment()));
   }
 
-  private void refuse(String reason) {
+  private void rejectWatcher(String reason) {
     if (!outlet.isReady()) {
       throw new RequestFailed(WireError.TOO_MANY_REQUESTS); // The client is not reading.
     }

@@ -49,7 +49,7 @@ public final class HealthHandler implements Handler {
       return CompletableFuture.completedFuture(Optional.of("RAFT NO LEADER"));
     }
     CompletableFuture<Optional<String>> read =
-        serializable ? health.serializableRead() : health.linearizableRead();
+        serializable ? health.checkSerializableRead() : health.checkLinearizableRead();
     return read.thenApply(reason -> reason.map(why -> "RANGE ERROR:" + why));
   }
 

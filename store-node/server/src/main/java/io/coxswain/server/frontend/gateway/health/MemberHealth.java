@@ -55,8 +55,8 @@ public final class MemberHealth {
   }
 
   /// Checks that this member can read its local state.
-  CompletableFuture<Optional<String>> serializableRead() {
-    return probeAfter(CompletableFuture.completedFuture(null));
+  CompletableFuture<Optional<String>> checkSerializableRead() {
+    return readProbeKeyAfter(CompletableFuture.completedFuture(null));
   }
 
   /// Checks that a linearizable read succeeds within the request timeout. Concurrent probes share
@@ -64,29 +64,29 @@ public final class MemberHealth {
   /// one probe's timeout, as with a round trip of seconds, the next probe gets its result.
   ///
   /// The check fails immediately while the member is sick or recovering.
-  public CompletableFuture<Optional<String>> linearizableRead() {
-    Optional<String> sickness = sickness();
+  public CompletableFuture<Optional<String>> checkLinearizableRead() {
+    Optional<String> sickness = sicknessMessage();
     if (sickness.isPresent()) {
       return CompletableFuture.completedFuture(sickness);
     }
-    CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
-    CompletableFuture<Optional<String>> underWay = pendingRead.compareAndExchange(null, answer);
-    if (underWay != null) {
-      return underWay;
+    CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+    CompletableFuture<Optional<String>> inFlight = pendingRead.compareAndExchange(null, result);
+    if (inFlight != null) {
+      return inFlight;
     }
     var _ =
-        probeAfter(reads.linearizable())
+        readProbeKeyAfter(reads.awaitReadIndex())
             .whenComplete((reason, _) -> {
-              pendingRead.compareAndSet(answer, null);
-              answer.complete(reason);
+              pendingRead.compareAndSet(result, null);
+              result.complete(reason);
             });
-    return answer;
+    return result;
   }
 
   /// Fails the pending linearizable read check if the member has become sick. Call it several times
   /// a second.
   public void tick() {
-    Optional<String> sickness = sickness();
+    Optional<String> sickness = sicknessMessage();
     CompletableFuture<Optional<String>> waiting =
         sickness.isPresent() ? pendingRead.getAndSet(null) : null;
     if (waiting != null) {
@@ -94,7 +94,7 @@ public final class MemberHealth {
     }
   }
 
-  private Optional<String> sickness() {
+  private Optional<String> sicknessMessage() {
     Health health = facts.health();
     if (health.getSickness() != Sickness.NONE) {
       return Optional.of("this member is sick (%s)".formatted(health.getSickness()));
@@ -104,7 +104,7 @@ public final class MemberHealth {
         : Optional.empty();
   }
 
-  private CompletableFuture<Optional<String>> probeAfter(CompletableFuture<Void> readable) {
+  private CompletableFuture<Optional<String>> readProbeKeyAfter(CompletableFuture<Void> readable) {
     return readable
         .thenApply(_ -> kv.range(PROBE))
         .handle((_, failure) ->

@@ -44,7 +44,7 @@ public final class ProbeHandler {
 
   public static ProbeHandler livez(MemberHealth health, Metrics metrics) {
     return new ProbeHandler(
-        "livez", List.of(new Check("serializable_read", health::serializableRead)), metrics);
+        "livez", List.of(new Check("serializable_read", health::checkSerializableRead)), metrics);
   }
 
   public static ProbeHandler readyz(MemberHealth health, Metrics metrics) {
@@ -52,8 +52,8 @@ public final class ProbeHandler {
         "readyz",
         List.of(
             new Check("data_corruption", health::checkNoCorruption),
-            new Check("serializable_read", health::serializableRead),
-            new Check("linearizable_read", health::linearizableRead),
+            new Check("serializable_read", health::checkSerializableRead),
+            new Check("linearizable_read", health::checkLinearizableRead),
             new Check("non_learner", health::checkNotLearner)),
         metrics);
   }
@@ -97,7 +97,7 @@ public final class ProbeHandler {
       return HttpReply.error(503, lines.toString());
     }
     return HttpReply.of(200, HttpReply.TEXT, (verbose ? lines : "") + "ok\n")
-        .with("x-content-type-options", "nosniff");
+        .withHeader("x-content-type-options", "nosniff");
   }
 
   private void record(Outcome outcome) {

@@ -27,13 +27,13 @@ public final class ProcessPages {
   }
 
   /// Registers the pages in a routing table.
-  public void addTo(Map<String, Handler> byPath) {
-    byPath.put("/version", new GetOnly(exchange -> exchange.respond(version())));
+  public void registerRoutes(Map<String, Handler> byPath) {
+    byPath.put("/version", new GetOnly(exchange -> exchange.respond(versionPage())));
     byPath.put("/metrics", new LongPage(permits, METRICS_BYTES, this::metricsText));
-    byPath.put("/debug/vars", new GetOnly(exchange -> exchange.respond(variables())));
+    byPath.put("/debug/vars", new GetOnly(exchange -> exchange.respond(debugVarsPage())));
   }
 
-  private static HttpReply version() {
+  private static HttpReply versionPage() {
     return HttpReply.of(
         200,
         HttpReply.JSON,
@@ -52,7 +52,7 @@ public final class ProcessPages {
   }
 
   /// Approximates `cmdline` and `memstats`, the two variables that Go's `expvar` always exports.
-  private static HttpReply variables() {
+  private static HttpReply debugVarsPage() {
     ProcessHandle.Info process = ProcessHandle.current().info();
     String commandLine =
         Stream.concat(

@@ -64,7 +64,7 @@ public abstract class Exchange {
     runOnLoop(() -> {
       if (state == State.OPEN) {
         state = State.DONE;
-        writeWhole(reply);
+        writeFullResponse(reply);
         runFinishActions();
       }
     });
@@ -109,14 +109,14 @@ public abstract class Exchange {
 
   /// Splits a long body into small writes, so that a slow client is distinguishable from a stalled
   /// one.
-  public static Iterator<ByteString> slices(ByteString text) {
+  public static Iterator<ByteString> splitIntoSlices(ByteString text) {
     return IntStream.iterate(0, from -> from < text.size(), from -> from + SLICE_BYTES)
         .mapToObj(from -> text.substring(from, Math.min(text.size(), from + SLICE_BYTES)))
         .iterator();
   }
 
   /// Completes a chunked response.
-  public final void end() {
+  public final void endResponse() {
     runOnLoop(() -> {
       if (state == State.STREAMING) {
         state = State.DONE;
@@ -188,7 +188,7 @@ public abstract class Exchange {
     boolean unanswered = state == State.OPEN;
     markDisconnected();
     if (unanswered) {
-      writeWhole(HttpReply.error(status));
+      writeFullResponse(HttpReply.error(status));
     } else {
       abortTransport();
     }
@@ -205,7 +205,7 @@ public abstract class Exchange {
   /// Resumes reading request messages. Called on the event loop.
   public void resumeReading() {}
 
-  public abstract void writeWhole(HttpReply reply);
+  public abstract void writeFullResponse(HttpReply reply);
 
   public abstract void writeHead(int status, Map<String, String> headers);
 

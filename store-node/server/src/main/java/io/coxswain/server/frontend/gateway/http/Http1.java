@@ -89,21 +89,21 @@ public final class Http1 {
   }
 
   private List<ChannelHandler> handlers(Channel connection) {
-    UndecodedBytes undecoded = new UndecodedBytes(router.inbound(), connection);
+    UndecodedBytes undecoded = new UndecodedBytes(router.inboundBudget(), connection);
     return List.of(
         new IdleStateHandler(0, 0, IDLE_SECONDS_MAX),
-        undecoded.beforeDecoder(),
+        undecoded.handlerBeforeDecoder(),
         new HttpServerCodec(
             new HttpDecoderConfig()
                 .setMaxInitialLineLength(HEAD_BYTES_MAX)
                 .setMaxHeaderSize(HEAD_BYTES_MAX)
                 .setHeadersFactory(FEW_HEADERS)
                 .setTrailersFactory(FEW_HEADERS)),
-        undecoded.afterDecoder(),
+        undecoded.handlerAfterDecoder(),
         new HttpServerKeepAliveHandler(),
         // One read may decode several pipelined requests; this holds them back until the one before
         // is answered.
         new FlowControlHandler(),
-        new Http1Handler(router, new HeldRequest(router.inbound().connections(), connection)));
+        new Http1Handler(router, new HeldRequest(router.inboundBudget().connections(), connection)));
   }
 }

@@ -77,26 +77,26 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     if (part instanceof HttpRequest head) {
-      begin(context, head);
+      beginRequest(context, head);
     }
     Arriving request = arriving;
     if (request == null || !(part instanceof HttpContent content)) {
       return;
     }
     boolean last = content instanceof LastHttpContent;
-    if (!request.body().add(content.content(), last)) {
+    if (!request.body().tryAppend(content.content(), last)) {
       refuse(context, request.head(), HttpReply.tooLarge());
     } else if (last && WebSocketHandler.isUpgradeRequest(request.head())) {
-      upgrade(context, request.head());
+      upgradeToWebSocket(context, request.head());
     } else if (last) {
       arriving = null;
       served = request.body();
       context.channel().config().setAutoRead(false);
-      router.handle(exchange(context, request.head(), request.body().take()));
+      router.handle(startExchange(context, request.head(), request.body().takeBytes()));
     }
   }
 
-  private void upgrade(ChannelHandlerContext context, HttpRequest head) {
+  private void upgradeToWebSocket(ChannelHandlerContext context, HttpRequest head) {
     discardRestOfRequest();
     WebSocketHandler socket =
         new WebSocketHandler(
@@ -109,7 +109,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   /// Starts receiving a request. With `Expect: 100-continue`, the client gets `100 Continue` or a
   /// rejection before it sends the body.
-  private void begin(ChannelHandlerContext context, HttpRequest head) {
+  private void beginRequest(ChannelHandlerContext context, HttpRequest head) {
     long announced = HttpUtil.getContentLength(head, -1L);
     boolean admitted = held.tryReserve(head);
     Holder holder = ClientConnection.of(context.channel()).origin().holder();
@@ -117,18 +117,18 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
         new Arriving(
             head,
             new ArrivingBody(
-                router.inbound(), holder, head.uri(), announced, new Sender(context, head)));
+                router.inboundBudget(), holder, head.uri(), announced, new Sender(context, head)));
     boolean expectsContinue = HttpUtil.is100ContinueExpected(head);
     if (!admitted) {
-      refuse(context, head, HttpReply.tooManyRequests().with("connection", "close"));
-    } else if (announced > router.inbound().bodyBytesMax()) {
+      refuse(context, head, HttpReply.tooManyRequests().withHeader("connection", "close"));
+    } else if (announced > router.inboundBudget().bodyBytesMax()) {
       // A client that expects `100 Continue` may or may not send the body anyway. The start of the
       // next request is then unknown, so its connection is closed.
       refuse(
           context,
           head,
           expectsContinue
-              ? HttpReply.tooLarge().with("connection", "close")
+              ? HttpReply.tooLarge().withHeader("connection", "close")
               : HttpReply.tooLarge());
     } else if (expectsContinue) {
       var _ =
@@ -141,7 +141,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   /// it sends may never read the error.
   private void refuse(ChannelHandlerContext context, HttpRequest head, HttpReply reply) {
     discardRestOfRequest();
-    exchange(context, head, Unpooled.EMPTY_BUFFER).respond(reply);
+    startExchange(context, head, Unpooled.EMPTY_BUFFER).respond(reply);
   }
 
   private void refuseMalformed(ChannelHandlerContext context, Throwable cause) {
@@ -154,7 +154,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
         new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, HttpCall.MALFORMED);
     // Remove the keep-alive handler, which would close the connection without lingering.
     context.pipeline().remove(HttpServerKeepAliveHandler.class);
-    exchange(context, unreadable, Unpooled.EMPTY_BUFFER).respond(reply.with("connection", "close"));
+    startExchange(context, unreadable, Unpooled.EMPTY_BUFFER).respond(reply.withHeader("connection", "close"));
     lingerAndClose(context);
   }
 
@@ -199,7 +199,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private Exchange exchange(ChannelHandlerContext context, HttpRequest head, ByteBuf body) {
+  private Exchange startExchange(ChannelHandlerContext context, HttpRequest head, ByteBuf body) {
     Exchange exchange = new Http1Exchange(context, head, body);
     current = exchange;
     return exchange;
@@ -295,7 +295,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     @Override
-    public void writeWhole(HttpReply reply) {
+    public void writeFullResponse(HttpReply reply) {
       var response =
           new DefaultFullHttpResponse(
               HttpVersion.HTTP_1_1,
@@ -345,9 +345,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     private void setHeaders(HttpResponse response, Map<String, String> headers) {
       HttpHeaders all = response.headers();
       router.commonHeaders(call()).forEach(all::set);
-      all.set("date", router.date());
+      all.set("date", router.dateHeader());
       headers.forEach(all::set);
-      if (draining || router.inbound().connections().isOverflow(context.channel())) {
+      if (draining || router.inboundBudget().connections().isOverflow(context.channel())) {
         all.set("connection", "close");
       }
     }

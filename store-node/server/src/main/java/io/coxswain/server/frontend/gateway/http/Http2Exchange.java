@@ -39,9 +39,9 @@ final class Http2Exchange extends Exchange {
   }
 
   @Override
-  public void writeWhole(HttpReply reply) {
+  public void writeFullResponse(HttpReply reply) {
     boolean bodiless = reply.body().isEmpty() || call().method().equals("HEAD");
-    Http2Headers headers = head(reply.status(), reply.headers());
+    Http2Headers headers = responseHeaders(reply.status(), reply.headers());
     headers.set("content-length", Integer.toString(reply.body().size()));
     var _ =
         h2.encoder().writeHeaders(context, streamId, headers, 0, bodiless, context.newPromise());
@@ -55,7 +55,7 @@ final class Http2Exchange extends Exchange {
   public void writeHead(int status, Map<String, String> headers) {
     var _ =
         h2.encoder()
-            .writeHeaders(context, streamId, head(status, headers), 0, false, context.newPromise());
+            .writeHeaders(context, streamId, responseHeaders(status, headers), 0, false, context.newPromise());
     h2.flush(context);
   }
 
@@ -93,10 +93,10 @@ final class Http2Exchange extends Exchange {
     return h2.encoder().writeData(context, streamId, data, 0, last, context.newPromise());
   }
 
-  private Http2Headers head(int status, Map<String, String> headers) {
+  private Http2Headers responseHeaders(int status, Map<String, String> headers) {
     Http2Headers all = new DefaultHttp2Headers().status(Integer.toString(status));
     router.commonHeaders(call()).forEach(all::set);
-    all.set("date", router.date());
+    all.set("date", router.dateHeader());
     headers.forEach(all::set);
     return all;
   }
@@ -131,16 +131,16 @@ final class Http2Exchange extends Exchange {
       this.origin = ClientConnection.of(context.channel()).origin();
       this.body =
           new ArrivingBody(
-              router.inbound(),
+              router.inboundBudget(),
               origin.holder(),
               target,
-              length(headers.get("content-length")),
-              flow.sender(context, streamId, () -> refuse(HttpReply.tooManyRequests())));
+              parseContentLength(headers.get("content-length")),
+              flow.createSenderControl(context, streamId, () -> refuse(HttpReply.tooManyRequests())));
     }
 
     /// Parses `content-length`, because gRPC's `Http2Headers` has no numeric getters. Returns -1 if
     /// it is missing or invalid.
-    private static long length(@Nullable String announced) {
+    private static long parseContentLength(@Nullable String announced) {
       try {
         return announced == null ? -1 : Long.parseLong(announced);
       } catch (NumberFormatException _) {
@@ -152,16 +152,16 @@ final class Http2Exchange extends Exchange {
       if (exchange != null) {
         return; // The request was already handled or rejected, so discard the rest.
       }
-      if (!body.add(data, last)) {
+      if (!body.tryAppend(data, last)) {
         refuse(HttpReply.tooLarge());
       } else if (last) {
-        handle();
+        dispatchRequest();
       }
     }
 
     void onTrailers(boolean last) {
       if (last && exchange == null) {
-        handle();
+        dispatchRequest();
       }
     }
 
@@ -172,11 +172,11 @@ final class Http2Exchange extends Exchange {
       }
     }
 
-    private void handle() {
-      router.handle(begin());
+    private void dispatchRequest() {
+      router.handle(createExchange());
     }
 
-    private Http2Exchange begin() {
+    private Http2Exchange createExchange() {
       Http2Exchange begun =
           new Http2Exchange(
               context,
@@ -184,7 +184,7 @@ final class Http2Exchange extends Exchange {
               streamId,
               router,
               origin,
-              HttpCall.of(method, target, headers, body.take()));
+              HttpCall.of(method, target, headers, body.takeBytes()));
       exchange = begun;
       return begun;
     }
@@ -196,8 +196,8 @@ final class Http2Exchange extends Exchange {
         return;
       }
       body.release();
-      Http2Exchange refused = begin();
-      Http2Headers head = refused.head(reply.status(), reply.headers());
+      Http2Exchange refused = createExchange();
+      Http2Headers head = refused.responseHeaders(reply.status(), reply.headers());
       var _ = h2.encoder().writeHeaders(context, streamId, head, 0, false, context.newPromise());
       var _ =
           refused

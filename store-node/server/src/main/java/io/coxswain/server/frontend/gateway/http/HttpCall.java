@@ -65,7 +65,7 @@ public record HttpCall(
 
     /// Estimates the heap overhead of the messages parsed from this body, by counting its JSON
     /// objects. For a body of many `{}`, the overhead far exceeds the body's length.
-    long objectBytes() {
+    long estimateObjectBytes() {
       long objects = 0;
       for (byte each : bytes) {
         objects += each == '{' ? 1 : 0;

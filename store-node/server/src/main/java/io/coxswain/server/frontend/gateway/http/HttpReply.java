@@ -29,7 +29,7 @@ public record HttpReply(int status, Map<String, String> headers, ByteString body
 
   /// Returns an error in the format of Go's `http.Error`: plain text, a newline and `nosniff`.
   public static HttpReply error(int status, String text) {
-    return of(status, TEXT, text + "\n").with("x-content-type-options", "nosniff");
+    return of(status, TEXT, text + "\n").withHeader("x-content-type-options", "nosniff");
   }
 
   /// Returns an error in grpc-gateway's format.
@@ -59,10 +59,10 @@ public record HttpReply(int status, Map<String, String> headers, ByteString body
   }
 
   static HttpReply methodNotAllowed(String allowed) {
-    return error(405, "Method Not Allowed").with("allow", allowed);
+    return error(405, "Method Not Allowed").withHeader("allow", allowed);
   }
 
-  public HttpReply with(String name, String value) {
+  public HttpReply withHeader(String name, String value) {
     Map<String, String> more = new LinkedHashMap<>(headers);
     more.put(name, value);
     return new HttpReply(status, more, body);

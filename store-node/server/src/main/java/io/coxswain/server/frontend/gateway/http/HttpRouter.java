@@ -63,9 +63,9 @@ public final class HttpRouter implements Handler {
               "The Host of this request is not in --host-whitelist. Add it there, or use https."));
     } else if (exchange.call().method().equals("OPTIONS")) {
       exchange.respond(new HttpReply(200, Map.of(), ByteString.EMPTY));
-    } else if (!tryRetainBody(exchange)) {
+    } else if (!tryReserveBodyMemory(exchange)) {
       exchange.respond(HttpReply.tooManyRequests());
-    } else if (isJson(path)) {
+    } else if (isJsonPath(path)) {
       json.handle(exchange);
     } else {
       byPath.getOrDefault(path, e -> e.respond(HttpReply.notFound())).handle(exchange);
@@ -74,19 +74,19 @@ public final class HttpRouter implements Handler {
 
   /// Reserves memory for the request body and the message parsed from it, both of which the
   /// exchange keeps until it ends. Returns false if the memory is not available.
-  private boolean tryRetainBody(Exchange exchange) {
+  private boolean tryReserveBodyMemory(Exchange exchange) {
     int length = exchange.call().body().bytes().length;
-    long objectBytes = exchange.call().body().objectBytes();
+    long objectBytes = exchange.call().body().estimateObjectBytes();
     if (length + objectBytes <= InboundBudget.SMALL_REQUEST_BYTES) {
       return true;
     }
     FairPool.Reservation retained =
-        inbound.openRequests().open(exchange.origin().holder(), exchange::abort);
+        inbound.openRequests().newReservation(exchange.origin().holder(), exchange::abort);
     exchange.onFinish(retained::release);
     return retained.tryResize(inbound.retainedCost(2L * length) + objectBytes);
   }
 
-  static boolean isJson(String path) {
+  static boolean isJsonPath(String path) {
     return path.startsWith(JSON_PREFIX) || path.startsWith(OLD_JSON_PREFIX);
   }
 
@@ -101,7 +101,7 @@ public final class HttpRouter implements Handler {
     return byPath.keySet();
   }
 
-  public InboundBudget inbound() {
+  public InboundBudget inboundBudget() {
     return inbound;
   }
 
@@ -123,7 +123,7 @@ public final class HttpRouter implements Handler {
   }
 
   /// The `Date` header's value.
-  String date() {
+  String dateHeader() {
     return DATE.format(Instant.ofEpochMilli(clock.wallMillis()));
   }
 }

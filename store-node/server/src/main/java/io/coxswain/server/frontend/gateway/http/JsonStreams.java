@@ -79,7 +79,7 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
   public int onDataRead(
       ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
       throws Http2Exception {
-    Http2Exchange.Incoming incoming = find(streamId);
+    Http2Exchange.Incoming incoming = findIncomingRequest(streamId);
     if (incoming == null) {
       return super.onDataRead(context, streamId, data, padding, endOfStream);
     }
@@ -91,7 +91,7 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
   /// Handles the headers or trailers of a non-gRPC stream. Returns false if gRPC should get them.
   private boolean tryHandleHeaders(
       ChannelHandlerContext context, int streamId, Http2Headers headers, boolean endOfStream) {
-    Http2Exchange.Incoming known = find(streamId);
+    Http2Exchange.Incoming known = findIncomingRequest(streamId);
     if (known != null) {
       known.onTrailers(endOfStream);
       return true;
@@ -112,7 +112,7 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
     return true;
   }
 
-  private Http2Exchange.@Nullable Incoming find(int streamId) {
+  private Http2Exchange.@Nullable Incoming findIncomingRequest(int streamId) {
     Http2Stream stream = h2.connection().stream(streamId);
     return stream == null ? null : stream.getProperty(incomingKey);
   }

@@ -58,7 +58,7 @@ final class WebSocketExchange extends Exchange {
   }
 
   @Override
-  public void writeWhole(HttpReply reply) {
+  public void writeFullResponse(HttpReply reply) {
     writeChunk(reply.body(), () -> {});
     writeEnd();
   }

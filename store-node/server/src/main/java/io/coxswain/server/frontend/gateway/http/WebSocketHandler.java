@@ -41,17 +41,17 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
 
   private final HttpRouter router;
   private final HeldRequest held;
-  private final HttpCall opening;
+  private final HttpCall upgradeRequest;
   private @Nullable WebSocketExchange exchange;
 
   /// The memory reserved for messages after the first, while the service has yet to read them. The
   /// reservation at least doubles when it grows.
   private long reservedBytes;
 
-  WebSocketHandler(HttpRouter router, HeldRequest held, HttpCall opening) {
+  WebSocketHandler(HttpRouter router, HeldRequest held, HttpCall upgradeRequest) {
     this.held = held;
     this.router = router;
-    this.opening = opening;
+    this.upgradeRequest = upgradeRequest;
   }
 
   static boolean isUpgradeRequest(HttpRequest head) {
@@ -62,19 +62,19 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
 
   /// Returns the error response if the upgrade must be rejected.
   Optional<HttpReply> upgradeRejection(Channel connection) {
-    if (!HttpRouter.isJson(opening.path())
-        || opening.header("sec-websocket-key").isEmpty()
-        || !opening.header("sec-websocket-version").equals(Optional.of("13"))) {
+    if (!HttpRouter.isJsonPath(upgradeRequest.path())
+        || upgradeRequest.header("sec-websocket-key").isEmpty()
+        || !upgradeRequest.header("sec-websocket-version").equals(Optional.of("13"))) {
       return Optional.of(
           HttpReply.error(
               400,
               "A WebSocket request needs a path under /v3/, a Sec-WebSocket-Key and"
                   + " Sec-WebSocket-Version 13."));
     }
-    if (!router.allowsOrigin(opening)) {
+    if (!router.allowsOrigin(upgradeRequest)) {
       return Optional.of(HttpReply.error(403, "The Origin of this request is not in --cors."));
     }
-    return router.inbound().connections().isOverflow(connection)
+    return router.inboundBudget().connections().isOverflow(connection)
         ? Optional.of(HttpReply.tooManyRequests())
         : Optional.empty();
   }
@@ -108,7 +108,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   }
 
   private boolean tryReserve(byte[] message) {
-    long cost = message.length + new HttpCall.Body(message).objectBytes();
+    long cost = message.length + new HttpCall.Body(message).estimateObjectBytes();
     if (cost > reservedBytes && held.tryReserveMore(cost)) {
       reservedBytes += cost;
     }
@@ -128,19 +128,19 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
       WebSocketExchange.close(context, WebSocketCloseStatus.TRY_AGAIN_LATER);
       return;
     }
-    Map<String, String> headers = new HashMap<>(opening.headers());
-    opening
+    Map<String, String> headers = new HashMap<>(upgradeRequest.headers());
+    upgradeRequest
         .header("sec-websocket-protocol")
         .filter(offered -> offered.startsWith(BEARER + ","))
         .ifPresent(offered ->
             headers.put("authorization", offered.substring(BEARER.length() + 1).strip()));
-    ClientConnection.of(context.channel()).identify(headers.get("authorization"));
+    ClientConnection.of(context.channel()).identifyUser(headers.get("authorization"));
     exchange =
         new WebSocketExchange(
             new HttpCall(
-                opening.method(),
-                opening.path(),
-                opening.query(),
+                upgradeRequest.method(),
+                upgradeRequest.path(),
+                upgradeRequest.query(),
                 headers,
                 new HttpCall.Body(message)),
             context);

@@ -72,7 +72,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     List<Message> requests;
     try {
       int documentsMax = method.getType().clientSendsOneMessage() ? 1 : Integer.MAX_VALUE;
-      requests = Json.parse(exchange.call().body().bytes(), prototype(), documentsMax);
+      requests = Json.parse(exchange.call().body().bytes(), requestPrototype(), documentsMax);
     } catch (InvalidProtocolBufferException malformed) {
       finish(Status.INVALID_ARGUMENT.withDescription(malformed.getMessage()));
       return;
@@ -94,15 +94,15 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     }
     started.request(1);
     requests.forEach(request -> started.sendMessage(asRequest(request)));
-    if (method.getType().clientSendsOneMessage() || !exchange.streamRequestsTo(this::sendMore)) {
+    if (method.getType().clientSendsOneMessage() || !exchange.streamRequestsTo(this::sendMoreRequests)) {
       started.halfClose();
     }
   }
 
-  private boolean sendMore(byte[] documents) {
+  private boolean sendMoreRequests(byte[] documents) {
     ClientCall<Q, R> running = Objects.requireNonNull(call);
     try {
-      Json.parse(documents, prototype(), Integer.MAX_VALUE)
+      Json.parse(documents, requestPrototype(), Integer.MAX_VALUE)
           .forEach(request -> running.sendMessage(asRequest(request)));
       return running.isReady();
     } catch (InvalidProtocolBufferException malformed) {
@@ -163,7 +163,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   private void finish(Status status) {
     if (rangeSink.hasBegun()) {
       if (status.isOk()) {
-        exchange.end();
+        exchange.endResponse();
       } else {
         exchange.abort();
       }
@@ -171,7 +171,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
       if (!status.isOk()) {
         exchange.sendChunk(ByteString.copyFromUtf8(errorLine(status)), () -> {});
       }
-      exchange.end();
+      exchange.endResponse();
     } else if (!status.isOk()) {
       exchange.respond(
           HttpReply.of(
@@ -188,7 +188,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     if (whole == null || whole.getSerializedSize() <= WHOLE_BYTES_MAX) {
       exchange.respond(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
     } else {
-      send(new JsonPieces("", whole, ""), exchange::end);
+      send(new JsonPieces("", whole, ""), exchange::endResponse);
     }
   }
 
@@ -212,7 +212,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     return metadata;
   }
 
-  private Message prototype() {
+  private Message requestPrototype() {
     return Objects.requireNonNull(
         ((PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype());
   }

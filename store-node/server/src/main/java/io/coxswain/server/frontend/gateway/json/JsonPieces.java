@@ -22,7 +22,7 @@ final class JsonPieces implements Iterator<ByteString> {
   private static final int SCALARS_AT_ONCE = 1000;
   private static final Part COMMA = new Part.Text(",");
 
-  private final ArrayDeque<Part> rest = new ArrayDeque<>();
+  private final ArrayDeque<Part> remainingParts = new ArrayDeque<>();
 
   /// The remaining slices of the last chunk. Without slicing, a large value would sit whole in the
   /// socket buffers of each reader.
@@ -40,34 +40,34 @@ final class JsonPieces implements Iterator<ByteString> {
   /// @param before text that comes first
   /// @param after text that comes last
   JsonPieces(String before, Message message, String after) {
-    rest.add(new Part.Text(before));
-    rest.add(new Part.Whole(message));
-    rest.add(new Part.Text(after));
+    remainingParts.add(new Part.Text(before));
+    remainingParts.add(new Part.Whole(message));
+    remainingParts.add(new Part.Text(after));
   }
 
   @Override
   public boolean hasNext() {
-    return slices.hasNext() || !rest.isEmpty();
+    return slices.hasNext() || !remainingParts.isEmpty();
   }
 
   @Override
   public ByteString next() {
     if (!slices.hasNext()) {
-      slices = Exchange.slices(print());
+      slices = Exchange.splitIntoSlices(printNextChunk());
     }
     return slices.hasNext() ? slices.next() : ByteString.EMPTY;
   }
 
-  private ByteString print() {
-    if (rest.isEmpty()) {
+  private ByteString printNextChunk() {
+    if (remainingParts.isEmpty()) {
       throw new NoSuchElementException();
     }
     StringBuilder chunk = new StringBuilder();
-    while (!rest.isEmpty() && chunk.length() < CHUNK_BYTES) {
-      switch (rest.remove()) {
+    while (!remainingParts.isEmpty() && chunk.length() < CHUNK_BYTES) {
+      switch (remainingParts.remove()) {
         case Part.Text(String text) -> chunk.append(text);
         case Part.Whole(Message message) when message.getSerializedSize() > CHUNK_BYTES ->
-            partsOf(message).reversed().forEach(rest::addFirst);
+            splitIntoParts(message).reversed().forEach(remainingParts::addFirst);
         case Part.Whole(Message message) -> chunk.append(Json.print(message));
         case Part.Inside(Message message, int front, int back) -> {
           String text = Json.print(message);
@@ -78,7 +78,7 @@ final class JsonPieces implements Iterator<ByteString> {
     return ByteString.copyFromUtf8(chunk.toString());
   }
 
-  private static List<Part> partsOf(Message message) {
+  private static List<Part> splitIntoParts(Message message) {
     List<Part> parts = new ArrayList<>();
     message
         .getAllFields()

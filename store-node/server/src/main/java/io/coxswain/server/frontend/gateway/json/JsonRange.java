@@ -56,7 +56,7 @@ final class JsonRange implements ChunkSink {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
     exchange.sendChunks(
-        Exchange.slices(text.toByteString()), sent::progress, () -> sent.done(true));
+        Exchange.splitIntoSlices(text.toByteString()), sent::onProgress, () -> sent.onComplete(true));
   }
 
   @Override

@@ -95,7 +95,7 @@ public final class JsonRoutes implements Handler {
   public void handle(Exchange exchange) {
     Optional.ofNullable(METHODS.get(HttpRouter.methodPath(exchange.call().path())))
         .ifPresentOrElse(
-            method -> call(exchange, method, Optional.empty()),
+            method -> startCall(exchange, method, Optional.empty()),
             () -> exchange.respond(HttpReply.error(Status.NOT_FOUND.withDescription("Not Found"))));
   }
 
@@ -109,7 +109,7 @@ public final class JsonRoutes implements Handler {
         .collect(
             Collectors.toMap(
                 method -> "/" + method.getFullMethodName(),
-                method -> exchange -> call(exchange, method, authenticatingSession(exchange))));
+                method -> exchange -> startCall(exchange, method, authenticatingSession(exchange))));
   }
 
   /// Returns the TLS session if its certificate may authenticate the request. Requests with an
@@ -121,7 +121,7 @@ public final class JsonRoutes implements Handler {
         .filter(_ -> byCertificate && exchange.call().header("origin").isEmpty());
   }
 
-  private void call(
+  private void startCall(
       Exchange exchange, MethodDescriptor<?, ?> method, Optional<SSLSession> session) {
     if (exchange.call().method().equals("POST")) {
       JsonCall.of(exchange, method).start(services, session);

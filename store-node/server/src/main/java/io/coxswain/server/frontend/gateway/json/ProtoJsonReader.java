@@ -45,7 +45,7 @@ final class ProtoJsonReader {
     Set<FieldDescriptor> seen = new HashSet<>();
     while (json.nextToken() != JsonToken.END_OBJECT) {
       String name = scalars.requireWellFormed(json.currentName());
-      Optional<FieldDescriptor> field = find(message.getDescriptorForType(), name);
+      Optional<FieldDescriptor> field = findField(message.getDescriptorForType(), name);
       json.nextToken();
       if (field.isEmpty()) {
         json.skipChildren();
@@ -58,7 +58,7 @@ final class ProtoJsonReader {
     depth--;
   }
 
-  private static Optional<FieldDescriptor> find(Descriptor message, String name) {
+  private static Optional<FieldDescriptor> findField(Descriptor message, String name) {
     return message.getFields().stream()
         .filter(field -> field.getJsonName().equals(name) || field.getName().equals(name))
         .findFirst();
@@ -68,7 +68,7 @@ final class ProtoJsonReader {
     if (field.isRepeated()) {
       expect(JsonToken.START_ARRAY);
       while (json.nextToken() != JsonToken.END_ARRAY) {
-        value(field, message).ifPresent(value -> message.addRepeatedField(field, value));
+        readValue(field, message).ifPresent(value -> message.addRepeatedField(field, value));
       }
       return;
     }
@@ -76,11 +76,11 @@ final class ProtoJsonReader {
     if (choice != null && message.hasOneof(choice)) {
       throw scalars.parseError("oneof %s is already set".formatted(choice.getFullName()));
     }
-    value(field, message).ifPresent(value -> message.setField(field, value));
+    readValue(field, message).ifPresent(value -> message.setField(field, value));
   }
 
   /// Reads one value. Returns empty for an unknown enum name.
-  private Optional<Object> value(FieldDescriptor field, Message.Builder message)
+  private Optional<Object> readValue(FieldDescriptor field, Message.Builder message)
       throws IOException {
     if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
       return scalars.read(field);

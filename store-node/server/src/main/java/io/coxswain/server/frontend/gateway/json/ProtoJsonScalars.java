@@ -42,10 +42,10 @@ final class ProtoJsonScalars {
   /// @throws IOException if the token is not a valid value
   Optional<Object> read(FieldDescriptor field) throws IOException {
     return switch (field.getType()) {
-      case BOOL -> Optional.of(bool(field));
-      case STRING -> Optional.of(requireWellFormed(text(field)));
-      case BYTES -> Optional.of(bytes(field));
-      case ENUM -> enumValue(field);
+      case BOOL -> Optional.of(readBoolean(field));
+      case STRING -> Optional.of(requireWellFormed(readString(field)));
+      case BYTES -> Optional.of(readBytes(field));
+      case ENUM -> readEnum(field);
       case INT32, SINT32, SFIXED32 ->
           Optional.of((int) parseInteger(field, Integer.SIZE - 1, true));
       case UINT32, FIXED32 -> Optional.of((int) parseInteger(field, Integer.SIZE, false));
@@ -56,24 +56,24 @@ final class ProtoJsonScalars {
     };
   }
 
-  private boolean bool(FieldDescriptor field) throws IOException {
+  private boolean readBoolean(FieldDescriptor field) throws IOException {
     if (!json.currentToken().isBoolean()) {
-      throw invalid(field);
+      throw invalidValueError(field);
     }
     return json.getBooleanValue();
   }
 
-  private String text(FieldDescriptor field) throws IOException {
+  private String readString(FieldDescriptor field) throws IOException {
     if (json.currentToken() != JsonToken.VALUE_STRING) {
-      throw invalid(field);
+      throw invalidValueError(field);
     }
     return json.getText();
   }
 
   /// Decodes a base64 value, ignoring line breaks. Go ignores them too, but can mistake them for
   /// missing padding.
-  private ByteString bytes(FieldDescriptor field) throws IOException {
-    String text = text(field);
+  private ByteString readBytes(FieldDescriptor field) throws IOException {
+    String text = readString(field);
     boolean hasLineBreaks = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
     String encoded = hasLineBreaks ? text.replace("\n", "").replace("\r", "") : text;
     boolean forUrls = encoded.indexOf('-') >= 0 || encoded.indexOf('_') >= 0;
@@ -81,11 +81,11 @@ final class ProtoJsonScalars {
     try {
       return UnsafeByteOperations.unsafeWrap(decoder.decode(encoded));
     } catch (IllegalArgumentException _) {
-      throw invalid(field);
+      throw invalidValueError(field);
     }
   }
 
-  private Optional<Object> enumValue(FieldDescriptor field) throws IOException {
+  private Optional<Object> readEnum(FieldDescriptor field) throws IOException {
     EnumDescriptor constants = field.getEnumType();
     if (json.currentToken() == JsonToken.VALUE_STRING) {
       return Optional.ofNullable(constants.findValueByName(json.getText()));
@@ -98,11 +98,11 @@ final class ProtoJsonScalars {
   private long parseInteger(FieldDescriptor field, int bits, boolean signed) throws IOException {
     boolean quoted = json.currentToken() == JsonToken.VALUE_STRING;
     if (!quoted && !json.currentToken().isNumeric()) {
-      throw invalid(field);
+      throw invalidValueError(field);
     }
-    BigInteger number = parseInteger(json.getText()).orElseThrow(() -> invalid(field));
+    BigInteger number = parseInteger(json.getText()).orElseThrow(() -> invalidValueError(field));
     if (number.bitLength() > bits || (!signed && number.signum() < 0)) {
-      throw invalid(field);
+      throw invalidValueError(field);
     }
     return number.longValue();
   }
@@ -149,7 +149,7 @@ final class ProtoJsonScalars {
         "proto: (line %d:%d): %s".formatted(place.getLineNr(), place.getColumnNr(), why));
   }
 
-  private InvalidProtocolBufferException invalid(FieldDescriptor field) {
+  private InvalidProtocolBufferException invalidValueError(FieldDescriptor field) {
     try {
       return parseError(
           "invalid value for %s field %s: %s"

@@ -33,7 +33,7 @@ public final class ArrivingBody {
   /// Appends received bytes.
   ///
   /// @return false if the body exceeds the size limit
-  public boolean add(ByteBuf data, boolean last) {
+  public boolean tryAppend(ByteBuf data, boolean last) {
     if (bytes.readableBytes() + data.readableBytes() > bytesMax) {
       return false;
     }
@@ -48,7 +48,7 @@ public final class ArrivingBody {
 
   /// Returns the received bytes and empties the buffer. Their memory stays reserved until
   /// [#release()].
-  public ByteBuf take() {
+  public ByteBuf takeBytes() {
     ByteBuf whole = bytes.copy();
     bytes.clear().capacity(0);
     return whole;

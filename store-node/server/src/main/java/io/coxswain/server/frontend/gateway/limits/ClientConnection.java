@@ -61,7 +61,7 @@ public final class ClientConnection {
     return Objects.requireNonNull(channel.attr(KEY).get());
   }
 
-  public PacedInput input() {
+  public PacedInput pacedInput() {
     return input;
   }
 
@@ -70,7 +70,7 @@ public final class ClientConnection {
     return origin;
   }
 
-  @Nullable CharSequence tokenIn(Function<AsciiString, @Nullable CharSequence> headers) {
+  @Nullable CharSequence findToken(Function<AsciiString, @Nullable CharSequence> headers) {
     if (users.isAuthEnabled()) {
       for (AsciiString name : TOKEN_HEADERS) {
         CharSequence token = headers.apply(name);
@@ -83,18 +83,18 @@ public final class ClientConnection {
   }
 
   /// Updates [#origin()] from a request's token or the connection's certificate.
-  public void identify(@Nullable CharSequence token) {
+  public void identifyUser(@Nullable CharSequence token) {
     if (!users.isAuthEnabled()) {
       setHolder(origin.connection());
     } else if (!origin.holder().isUser()) {
       setHolder(Holder.ANONYMOUS);
-      verify(token);
+      verifyCredentials(token);
     } else if (token != null && !AsciiString.contentEquals(token, verifiedToken)) {
-      verify(token);
+      verifyCredentials(token);
     }
   }
 
-  private void verify(@Nullable CharSequence token) {
+  private void verifyCredentials(@Nullable CharSequence token) {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     users
         .userOf(

@@ -110,12 +110,12 @@ public final class ConnectionLimit {
   }
 
   /// Returns the current connection limit, which varies with the free memory.
-  public long max() {
+  public long maxConnections() {
     return Math.max(1, Math.min(fileDescriptors, maxByMemory()));
   }
 
   private long maxByMemory() {
-    return (bytesMax() - calls.used()) / BYTES_EACH;
+    return (bytesMax() - calls.usedBytes()) / BYTES_EACH;
   }
 
   private long bytesMax() {
@@ -123,7 +123,7 @@ public final class ConnectionLimit {
     return Math.max(leftByKeys, memory.plan().heapBytes() / HEAP_DIVISOR);
   }
 
-  public StreamBudget calls() {
+  public StreamBudget streamBudget() {
     return calls;
   }
 
@@ -147,7 +147,7 @@ public final class ConnectionLimit {
   private boolean tryEvictFor(Holder newcomer) {
     Optional<Channel> evicted = open.evictFor(newcomer);
     evicted.ifPresent(connection -> {
-      warn(connection);
+      logRejectionOnce(connection);
       abort(connection);
     });
     return evicted.isPresent();
@@ -163,14 +163,14 @@ public final class ConnectionLimit {
   /// without sending anything, so that gRPC clients back off.
   public boolean tryAdmitHttp2(Channel connection) {
     if (isOverflow(connection)) {
-      warn(connection);
+      logRejectionOnce(connection);
       return false;
     }
     return true;
   }
 
   /// Returns the open connections, excluding overflow connections.
-  public List<Channel> all() {
+  public List<Channel> openConnections() {
     return open.all();
   }
 
@@ -207,14 +207,14 @@ public final class ConnectionLimit {
   private void onClosed(Channel connection) {
     overflow.remove(connection);
     open.remove(connection);
-    if (open.size() < max() / 10 * 9) {
+    if (open.size() < maxConnections() / 10 * 9) {
       warned.set(false);
     }
   }
 
   /// Logs one warning until a tenth of the limit is free again, so that connection churn cannot
   /// flood the logs.
-  private void warn(Channel refused) {
+  private void logRejectionOnce(Channel refused) {
     if (warned.compareAndSet(false, true)) {
       LOG.atWarn()
           .addKeyValue("address", refused.remoteAddress())
@@ -255,7 +255,7 @@ public final class ConnectionLimit {
     public void channelRead(ChannelHandlerContext listening, Object message) {
       Channel connection = (Channel) message;
       Holder holder = initialHolder(connection);
-      if (open.size() < max() || tryEvictFor(holder)) {
+      if (open.size() < maxConnections() || tryEvictFor(holder)) {
         open.add(connection, holder);
       } else if (overflow.size() < overflowMax) {
         overflow.add(connection);
@@ -265,7 +265,7 @@ public final class ConnectionLimit {
             };
         var _ = listening.executor().schedule(close, OVERFLOW_SECONDS_MAX, TimeUnit.SECONDS);
       } else {
-        warn(connection);
+        logRejectionOnce(connection);
         connection.unsafe().closeForcibly(); // it has no event loop yet
         return;
       }

@@ -24,15 +24,15 @@ public final class HeldRequest {
     if (connection.isOpen()) {
       slot =
           connections
-              .calls()
-              .open(
+              .streamBudget()
+              .openSlot(
                   connection,
                   head.headers()::get,
                   () -> {
                     var _ = connection.close();
                   });
     }
-    return tryReserveMore(StreamLimit.bytesOf(head.headers()) + head.uri().length());
+    return tryReserveMore(StreamLimit.estimateStreamBytes(head.headers()) + head.uri().length());
   }
 
   /// Adds to the request's reservation, or returns false. The first [StreamLimit#FIRST_BYTES] are

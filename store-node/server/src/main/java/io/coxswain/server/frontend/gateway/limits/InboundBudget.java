@@ -78,7 +78,7 @@ public final class InboundBudget {
   private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
 
   /// The incomplete small requests, longest idle first.
-  private final SequencedSet<Arrival> free = new LinkedHashSet<>();
+  private final SequencedSet<Arrival> incompleteSmallRequests = new LinkedHashSet<>();
 
   /// @param bodyBytesMax the size limit for the body of one HTTP request
   public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users, Pacing pacing) {
@@ -123,33 +123,33 @@ public final class InboundBudget {
   public synchronized void tick() {
     connections.tick();
     long now = clock.nanoTime();
-    for (Arrival each : large.granted()) {
+    for (Arrival each : large.grantedEntries()) {
       if (each.state == State.SERVED
           ? each.stalledNanos(now) >= SERVICE_NANOS_MAX
           : large.hasWaiting() && each.stalledNanos(now) >= IDLE_NANOS_MAX) {
         each.evict();
       }
     }
-    for (Arrival starved : large.starved()) {
-      for (Arrival slow : large.evictableFor(starved)) {
+    for (Arrival starved : large.oldestStarvedEntryPerHolder()) {
+      for (Arrival slow : large.evictionCandidatesFor(starved)) {
         if (starved.state == State.WAITING) {
           slow.evict();
         }
       }
     }
-    large.timedOut().forEach(Arrival::refuse);
+    large.timedOutEntries().forEach(Arrival::refuse);
     admitNext();
   }
 
   /// Rejects unadmitted requests while the share is exceeded: first stalled ones, then the newest
   /// requests of the holder that uses the most memory.
   private void makeRoomFor(Arrival last) {
-    while (isOverdrawn() && (last.state == State.FREE || last.state == State.WAITING)) {
-      if (!free.isEmpty() && free.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
-        free.getFirst().refuse();
+    while (isShareExceeded() && (last.state == State.FREE || last.state == State.WAITING)) {
+      if (!incompleteSmallRequests.isEmpty() && incompleteSmallRequests.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
+        incompleteSmallRequests.getFirst().refuse();
       } else {
         SequencedSet<Arrival> larger =
-            unadmittedBytes.itemsOfLargestAbove(unadmittedBytes.heldBy(last.holder));
+            unadmittedBytes.itemsOfLargestHolderAbove(unadmittedBytes.heldBy(last.holder));
         (larger.isEmpty() ? last : larger.getLast()).refuse();
       }
     }
@@ -157,7 +157,7 @@ public final class InboundBudget {
 
   /// Whether the share is exceeded. An oversized request counts as only half of the share, so that
   /// small requests keep the other half.
-  private boolean isOverdrawn() {
+  private boolean isShareExceeded() {
     long all = memory.bytesMax(Share.REQUESTS);
     long oversizedExcess = Math.max(0, large.used() - all / 2);
     return memory.used(Share.REQUESTS) - oversizedExcess > all;
@@ -188,10 +188,10 @@ public final class InboundBudget {
     public void recordPartial(long bytes, long totalBytes) {
       synchronized (InboundBudget.this) {
         if (state == State.SERVED) {
-          end(); // this is the next message of the stream
+          releaseAndReset(); // this is the next message of the stream
         }
         switch (state) {
-          case FREE -> begin(bytes, totalBytes);
+          case FREE -> recordUnadmittedBytes(bytes, totalBytes);
           case WAITING -> {
             setReservedBytes(bytes * heldPerByte);
             makeRoomFor(this);
@@ -213,7 +213,7 @@ public final class InboundBudget {
           state = State.SERVED;
           progressNanos = clock.nanoTime();
         } else if (state != State.SERVED) {
-          end();
+          releaseAndReset();
         }
       }
     }
@@ -221,12 +221,12 @@ public final class InboundBudget {
     /// Releases the memory after the request was served or its client disconnected. Idempotent.
     public void release() {
       synchronized (InboundBudget.this) {
-        end();
+        releaseAndReset();
       }
     }
 
     /// Releases the memory and resets the state for the stream's next message.
-    private void end() {
+    private void releaseAndReset() {
       if (state == State.ENDED) {
         return;
       }
@@ -238,7 +238,7 @@ public final class InboundBudget {
     /// Releases an admitted request's memory, and rejects the request if it is incomplete.
     private void evict() {
       if (state == State.SERVED) {
-        end();
+        releaseAndReset();
       } else {
         refuse();
       }
@@ -255,7 +255,7 @@ public final class InboundBudget {
 
     private void unregister() {
       switch (state) {
-        case FREE -> free.remove(this);
+        case FREE -> incompleteSmallRequests.remove(this);
         case WAITING -> large.cancel(this);
         case ADMITTED, SERVED -> large.release(this);
         case ENDED -> {}
@@ -263,10 +263,10 @@ public final class InboundBudget {
       setReservedBytes(0);
     }
 
-    private void begin(long bytes, long totalBytes) {
+    private void recordUnadmittedBytes(long bytes, long totalBytes) {
       progressNanos = clock.nanoTime();
-      free.remove(this);
-      free.add(this);
+      incompleteSmallRequests.remove(this);
+      incompleteSmallRequests.add(this);
       setReservedBytes(bytes * heldPerByte);
       if (totalBytes > WINDOW_BYTES) {
         // A request above the size limit is rejected when it is read.
@@ -278,7 +278,7 @@ public final class InboundBudget {
     }
 
     private void requestAdmission(long cost) {
-      free.remove(this);
+      incompleteSmallRequests.remove(this);
       if (!large.hasWaiting() && large.fits(cost)) {
         large.grant(this, cost);
         admit();
@@ -298,7 +298,7 @@ public final class InboundBudget {
     private void setReservedBytes(long bytes) {
       memory.resize(Share.REQUESTS, reservedBytes, bytes);
       reservedBytes = bytes;
-      unadmittedBytes.set(holder, this, state == State.ADMITTED ? 0 : bytes);
+      unadmittedBytes.setItemSize(holder, this, state == State.ADMITTED ? 0 : bytes);
     }
   }
 }

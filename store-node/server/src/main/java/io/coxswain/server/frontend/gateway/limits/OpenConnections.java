@@ -23,7 +23,7 @@ final class OpenConnections<C> {
 
   synchronized void add(C connection, Holder holder) {
     holders.put(connection, holder);
-    holdings.set(holder, connection, 1);
+    holdings.setItemSize(holder, connection, 1);
   }
 
   /// Charges a connection to another holder. Does nothing if the connection is not tracked.
@@ -37,7 +37,7 @@ final class OpenConnections<C> {
   synchronized void remove(C connection) {
     Holder holder = holders.remove(connection);
     if (holder != null) {
-      holdings.set(holder, connection, 0);
+      holdings.setItemSize(holder, connection, 0);
     }
   }
 
@@ -51,7 +51,7 @@ final class OpenConnections<C> {
       return Optional.empty();
     }
     SequencedSet<C> candidates =
-        holdings.itemsOfLargestAbove(holdings.heldBy(newcomer) + 1).reversed();
+        holdings.itemsOfLargestHolderAbove(holdings.heldBy(newcomer) + 1).reversed();
     if (candidates.isEmpty() && newcomer.equals(Holder.ANONYMOUS)) {
       candidates = holdings.itemsOf(newcomer);
     }
@@ -61,7 +61,7 @@ final class OpenConnections<C> {
 
   /// Removes and returns the newest connection of the holder that has the most.
   synchronized Optional<C> evict() {
-    return removeFirst(holdings.itemsOfLargestAbove(0).reversed());
+    return removeFirst(holdings.itemsOfLargestHolderAbove(0).reversed());
   }
 
   private Optional<C> removeFirst(SequencedSet<C> candidates) {

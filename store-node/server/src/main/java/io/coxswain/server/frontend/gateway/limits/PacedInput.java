@@ -62,13 +62,13 @@ public final class PacedInput extends ChannelDuplexHandler {
             new ReadSizes().maxMessagesPerRead(channel.metadata().defaultMaxMessagesPerRead()));
   }
 
-  /// Records a new stream. This handler is added to the pipeline only once [Pacing#isShared()] is
+  /// Records a new stream. This handler is added to the pipeline only once [Pacing#hasCompetingUsers()] is
   /// true.
   void onStreamOpened(@Nullable CharSequence path) {
     pacing.charge(holder.get(), Work.INPUT, 0);
     streamsInRead++;
     renewsLeases |= KEEP_ALIVE.contentEquals(path);
-    if (!installed && pacing.isShared()) {
+    if (!installed && pacing.hasCompetingUsers()) {
       installed = true;
       smallReads = true;
       channel.pipeline().addFirst(this);
@@ -84,21 +84,21 @@ public final class PacedInput extends ChannelDuplexHandler {
   public void channelRead(ChannelHandlerContext context, Object bytes) {
     rejected = false;
     streamsInRead = 0;
-    if (pacing.isShared()) {
-      pacing.run(holder.get(), Work.INPUT, () -> context.fireChannelRead(bytes));
+    if (pacing.hasCompetingUsers()) {
+      pacing.runAndCharge(holder.get(), Work.INPUT, () -> context.fireChannelRead(bytes));
     } else {
       context.fireChannelRead(bytes);
     }
     Holder user = holder.get();
     wasPaused &= pacing.isPacing();
-    smallReads = wasPaused || (pacing.isShared() && streamsInRead >= BURST_STREAMS);
+    smallReads = wasPaused || (pacing.hasCompetingUsers() && streamsInRead >= BURST_STREAMS);
     boolean exempt = renewsLeases && user.isUser() && !rejected;
     if (!paused && !exempt && pacing.mustWait(user, Work.INPUT)) {
       paused = true;
       smallReads = true;
       wasPaused = true;
       channel.config().setAutoRead(false);
-      retryLater(1);
+      scheduleResume(1);
     }
   }
 
@@ -111,16 +111,16 @@ public final class PacedInput extends ChannelDuplexHandler {
     }
   }
 
-  private void retryLater(int attempt) {
+  private void scheduleResume(int attempt) {
     var _ =
         channel
             .eventLoop()
-            .schedule(() -> retry(attempt), Pacing.RETRY_NANOS, TimeUnit.NANOSECONDS);
+            .schedule(() -> resumeOrReschedule(attempt), Pacing.RETRY_NANOS, TimeUnit.NANOSECONDS);
   }
 
-  private void retry(int attempt) {
+  private void resumeOrReschedule(int attempt) {
     if (attempt < RETRIES_MAX && pacing.mustWait(holder.get(), Work.INPUT)) {
-      retryLater(attempt + 1);
+      scheduleResume(attempt + 1);
     } else {
       paused = false;
       channel.config().setAutoRead(true);

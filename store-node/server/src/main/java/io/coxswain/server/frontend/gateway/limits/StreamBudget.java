@@ -33,43 +33,43 @@ public final class StreamBudget {
   ///     so that new clients can connect
   StreamBudget(LongSupplier clientBytes, Clock clock) {
     this.clock = clock;
-    this.streams = new FairPool(() -> capacityBeside(waitingCalls(), clientBytes.getAsLong()));
-    this.waitingCalls = new FairPool(() -> capacityBeside(streams, clientBytes.getAsLong()));
+    this.streams = new FairPool(() -> poolCapacity(waitingCallPool(), clientBytes.getAsLong()));
+    this.waitingCalls = new FairPool(() -> poolCapacity(streams, clientBytes.getAsLong()));
     this.anonymousStreams = new FairPool(() -> clientBytes.getAsLong() / 32);
   }
 
   /// Returns the capacity of the stream pool or the waiting-call pool, given the other one. Each is
   /// guaranteed a quarter of `clientBytes`, and the two share another quarter.
-  private static long capacityBeside(FairPool other, long clientBytes) {
+  private static long poolCapacity(FairPool other, long clientBytes) {
     return Math.clamp(clientBytes * 3 / 4 - other.used(), clientBytes / 4, clientBytes / 2);
   }
 
-  public FairPool streams() {
+  public FairPool streamPool() {
     return streams;
   }
 
-  public FairPool anonymousStreams() {
+  public FairPool anonymousStreamPool() {
     return anonymousStreams;
   }
 
   /// Returns the pool for blocked Lock and Election calls. It is separate so that they cannot use
   /// up the memory for the `Unlock` that they wait for.
-  public FairPool waitingCalls() {
+  public FairPool waitingCallPool() {
     return waitingCalls;
   }
 
-  long used() {
+  long usedBytes() {
     return streams.used() + anonymousStreams.used() + waitingCalls.used();
   }
 
   /// Identifies the caller of a new call, and returns an empty memory reservation for the call.
   ///
   /// @param abort ends the call; runs on the connection's event loop
-  Slot open(
+  Slot openSlot(
       Channel channel, Function<AsciiString, @Nullable CharSequence> headers, Runnable abort) {
     ClientConnection client = ClientConnection.of(channel);
-    CharSequence token = client.tokenIn(headers);
-    client.identify(token);
+    CharSequence token = client.findToken(headers);
+    client.identifyUser(token);
     Slot slot = new Slot(channel, token, client.origin(), abort);
     if (slot.anonymous) {
       expiring.add(slot);
@@ -106,8 +106,8 @@ public final class StreamBudget {
       this.openedNanos = anonymous ? clock.nanoTime() : 0;
       this.reservation =
           anonymous
-              ? anonymousStreams.open(origin.connection(), this::evict)
-              : streams.open(origin.holder(), this::evict);
+              ? anonymousStreams.newReservation(origin.connection(), this::evict)
+              : streams.newReservation(origin.holder(), this::evict);
     }
 
     boolean tryGrow(long more) {
@@ -140,13 +140,13 @@ public final class StreamBudget {
     /// have logged in, or this member may have applied the login that issued its token.
     private boolean tryMoveToUser() {
       ClientConnection client = ClientConnection.of(channel);
-      client.identify(token);
+      client.identifyUser(token);
       Holder holder = client.origin().holder();
       if (holder.equals(Holder.ANONYMOUS)) {
         return false;
       }
       reservation.release();
-      reservation = streams.open(holder, this::evict);
+      reservation = streams.newReservation(holder, this::evict);
       return reservation.tryResize(bytes);
     }
   }

@@ -95,16 +95,16 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
       return true; // these are trailers
     }
     boolean first = h2.connection().numActiveStreams() <= 1;
-    long bytes = first ? Math.max(0, bytesOf(headers) - FIRST_BYTES) : bytesOf(headers);
+    long bytes = first ? Math.max(0, estimateStreamBytes(headers) - FIRST_BYTES) : estimateStreamBytes(headers);
     StreamBudget.Slot slot =
         connections
-            .calls()
-            .open(
+            .streamBudget()
+            .openSlot(
                 context.channel(),
                 headers::get,
                 () -> StreamResets.reset(h2, context, streamId, Http2Error.INTERNAL_ERROR));
     stream.setProperty(slotKey, slot);
-    PacedInput input = ClientConnection.of(context.channel()).input();
+    PacedInput input = ClientConnection.of(context.channel()).pacedInput();
     input.onStreamOpened(headers.path());
     if (!slot.tryGrow(bytes)) {
       input.onStreamRejected();
@@ -116,7 +116,7 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
     return true;
   }
 
-  static <T extends CharSequence> long bytesOf(Iterable<Map.Entry<T, T>> headers) {
+  static <T extends CharSequence> long estimateStreamBytes(Iterable<Map.Entry<T, T>> headers) {
     long bytes = BYTES_EACH;
     for (Map.Entry<T, T> header : headers) {
       bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();

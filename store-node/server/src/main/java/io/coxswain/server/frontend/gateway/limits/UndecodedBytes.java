@@ -39,7 +39,7 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     var _ = connection.closeFuture().addListener(_ -> release());
   }
 
-  public ChannelHandler beforeDecoder() {
+  public ChannelHandler handlerBeforeDecoder() {
     return new ChannelInboundHandlerAdapter() {
       @Override
       public void channelRead(ChannelHandlerContext context, Object bytes) {
@@ -51,15 +51,15 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     };
   }
 
-  public ChannelHandler afterDecoder() {
+  public ChannelHandler handlerAfterDecoder() {
     return new ChannelInboundHandlerAdapter() {
       @Override
       public void channelRead(ChannelHandlerContext context, Object part) {
         // The part ended within the last read, so at most that read remains undecoded. The clamp
         // keeps estimation errors from accumulating.
-        undecoded = Math.clamp(undecoded - length(part), 0, lastRead);
+        undecoded = Math.clamp(undecoded - wireLength(part), 0, lastRead);
         if (part instanceof WebSocketFrame frame && !frame.isFinalFragment()) {
-          fragments += length(frame);
+          fragments += wireLength(frame);
         } else if (part instanceof ContinuationWebSocketFrame) {
           fragments = 0;
         }
@@ -88,7 +88,7 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     }
   }
 
-  private static long length(Object part) {
+  private static long wireLength(Object part) {
     return switch (part) {
       case HttpRequest head ->
           REQUEST_LINE_BYTES

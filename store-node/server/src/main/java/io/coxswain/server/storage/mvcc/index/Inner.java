@@ -145,7 +145,7 @@ final class Inner implements KeyNode {
   }
 
   /// Moves the upper half into a new node of the same owner.
-  Inner splitOff() {
+  Inner splitUpperHalf() {
     Inner right = new Inner(owner);
     int half = size / 2;
     for (int i = half; i < size; i++) {

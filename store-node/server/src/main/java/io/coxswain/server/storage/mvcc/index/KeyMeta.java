@@ -2,18 +2,18 @@ package io.coxswain.server.storage.mvcc.index;
 
 /// The metadata of a key at one revision.
 ///
-/// @param created the create revision; 0 for a tombstone
-/// @param modified the revision of this change
+/// @param createRevision the create revision; 0 for a tombstone
+/// @param modRevision the revision of this change
 /// @param version the number of puts since the key was created, from 1; 0 for a tombstone
 /// @param lease the lease ID, or 0 for none
 /// @param storedBytes the size of the stored `KeyValue` message
-public record KeyMeta(long created, Revision modified, long version, long lease, int storedBytes) {
+public record KeyMeta(long createRevision, Revision modRevision, long version, long lease, int storedBytes) {
 
   public KeyMeta {
-    if (created < 0 || version < 0 || (created == 0) != (version == 0) || storedBytes < 0) {
+    if (createRevision < 0 || version < 0 || (createRevision == 0) != (version == 0) || storedBytes < 0) {
       throw new IllegalArgumentException(
           "invalid key metadata: created %d, version %d, %d bytes"
-              .formatted(created, version, storedBytes));
+              .formatted(createRevision, version, storedBytes));
     }
   }
 
@@ -26,10 +26,10 @@ public record KeyMeta(long created, Revision modified, long version, long lease,
   }
 
   public void writeTo(Varints out) {
-    out.writeLong(modified.main())
-        .writeLong(modified.sub())
+    out.writeLong(modRevision.main())
+        .writeLong(modRevision.sub())
         .writeLong(version)
-        .writeLong(modified.main() - created)
+        .writeLong(modRevision.main() - createRevision)
         .writeLong(lease)
         .writeLong(storedBytes);
   }

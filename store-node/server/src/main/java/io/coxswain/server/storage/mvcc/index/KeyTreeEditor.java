@@ -66,11 +66,11 @@ public final class KeyTreeEditor {
   private Changed put(KeyNode node, byte[] key, KeyMeta meta) {
     return switch (node) {
       case Leaf leaf -> putIntoLeaf(leaf, key, meta);
-      case Inner inner -> putBelow(inner.mutableFor(owner), key, meta);
+      case Inner inner -> putIntoSubtree(inner.mutableFor(owner), key, meta);
     };
   }
 
-  private Changed putBelow(Inner inner, byte[] key, KeyMeta meta) {
+  private Changed putIntoSubtree(Inner inner, byte[] key, KeyMeta meta) {
     int position = inner.childFor(key);
     Changed below = put(inner.child(position), key, meta);
     inner.replace(position, below.node);
@@ -80,7 +80,7 @@ public final class KeyTreeEditor {
     if (inner.size() <= Inner.CHILDREN_MAX) {
       return new Changed(inner);
     }
-    Inner right = inner.splitOff();
+    Inner right = inner.splitUpperHalf();
     return new Changed(inner, right.separator(0), right);
   }
 
@@ -107,12 +107,12 @@ public final class KeyTreeEditor {
 
   private KeyNode remove(KeyNode node, byte[] key) {
     return switch (node) {
-      case Leaf leaf -> leaf.without(leaf.find(key));
-      case Inner inner -> removeBelow(inner.mutableFor(owner), key);
+      case Leaf leaf -> leaf.withRemoved(leaf.find(key));
+      case Inner inner -> removeFromSubtree(inner.mutableFor(owner), key);
     };
   }
 
-  private Inner removeBelow(Inner inner, byte[] key) {
+  private Inner removeFromSubtree(Inner inner, byte[] key) {
     int position = inner.childFor(key);
     KeyNode below = remove(inner.child(position), key);
     if (below.keyCount() == 0) {
@@ -120,8 +120,8 @@ public final class KeyTreeEditor {
       return inner;
     }
     inner.replace(position, below);
-    if (isUnderfull(below) && !joinWithRight(inner, position) && position > 0) {
-      joinWithRight(inner, position - 1);
+    if (isUnderfull(below) && !mergeWithRightSibling(inner, position) && position > 0) {
+      mergeWithRightSibling(inner, position - 1);
     }
     return inner;
   }
@@ -133,12 +133,12 @@ public final class KeyTreeEditor {
     };
   }
 
-  private boolean joinWithRight(Inner parent, int position) {
+  private boolean mergeWithRightSibling(Inner parent, int position) {
     if (position + 1 >= parent.size()) {
       return false;
     }
     byte[] separator = parent.separator(position + 1);
-    KeyNode joined = tryJoin(parent.child(position), separator, parent.child(position + 1));
+    KeyNode joined = tryMerge(parent.child(position), separator, parent.child(position + 1));
     if (joined == null) {
       return false;
     }
@@ -147,7 +147,7 @@ public final class KeyTreeEditor {
     return true;
   }
 
-  private @Nullable KeyNode tryJoin(KeyNode left, byte[] separator, KeyNode right) {
+  private @Nullable KeyNode tryMerge(KeyNode left, byte[] separator, KeyNode right) {
     if (left instanceof Leaf leftLeaf && right instanceof Leaf rightLeaf) {
       boolean fits =
           leftLeaf.keyCount() + rightLeaf.keyCount() <= LEAF_KEYS_JOINED

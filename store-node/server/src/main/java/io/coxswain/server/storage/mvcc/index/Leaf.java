@@ -102,7 +102,7 @@ final class Leaf implements KeyNode {
   }
 
   /// This leaf without the key at `position`.
-  Leaf without(int position) {
+  Leaf withRemoved(int position) {
     int from = starts[position];
     int gap = starts[position + 1] - from;
     byte[] left = new byte[bytes.length - gap];
@@ -167,7 +167,7 @@ final class Leaf implements KeyNode {
     }
 
     Packer add(byte[] key, KeyMeta meta) {
-      begin(key.length);
+      beginEntry(key.length);
       out.writeBytes(key, prefix.length, key.length);
       meta.writeTo(out);
       return this;
@@ -176,7 +176,7 @@ final class Leaf implements KeyNode {
     Packer copy(Leaf source, int from, int to) {
       for (int i = from; i < to; i++) {
         byte[] key = source.key(i);
-        begin(key.length);
+        beginEntry(key.length);
         out.writeBytes(key, prefix.length, key.length);
         Varints.Reader in = new Varints.Reader(source.bytes, source.starts[i]);
         in.skip((int) in.readLong());
@@ -191,7 +191,7 @@ final class Leaf implements KeyNode {
       return new Leaf(out.toBytes(), starts, prefix.length);
     }
 
-    private void begin(int keyLength) {
+    private void beginEntry(int keyLength) {
       if (count == starts.length) {
         starts = Arrays.copyOf(starts, count * 2);
       }

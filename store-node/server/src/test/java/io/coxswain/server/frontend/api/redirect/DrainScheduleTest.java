@@ -18,7 +18,7 @@ class DrainScheduleTest {
 
   private List<Integer> drains(Health health, int fromSecond, int toSecond) {
     return IntStream.range(fromSecond, toSecond)
-        .filter(second -> schedule.poll(health, TimeUnit.SECONDS.toNanos(second)))
+        .filter(second -> schedule.tryStartDrain(health, TimeUnit.SECONDS.toNanos(second)))
         .boxed()
         .toList();
   }

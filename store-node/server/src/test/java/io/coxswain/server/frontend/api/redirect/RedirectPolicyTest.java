@@ -38,7 +38,7 @@ class RedirectPolicyTest {
     List<Verdict> verdicts = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       now += Duration.ofMillis(200).toNanos();
-      verdicts.add(policy.onArrival(attempt.apply(i), now));
+      verdicts.add(policy.decideNewCall(attempt.apply(i), now));
     }
     return verdicts;
   }
@@ -72,7 +72,7 @@ class RedirectPolicyTest {
   void theHundredAttemptsOfAReadLastMoreThanAMinute() {
     Attempt read = new Attempt(ClientKind.GO, CallKind.READ, false, "client", 1, 1234);
     for (int i = 0; i < 100; i++) {
-      now += ((Verdict.Reject) policy.onArrival(read, now)).delay().plusMillis(25).toNanos();
+      now += ((Verdict.Reject) policy.decideNewCall(read, now)).delay().plusMillis(25).toNanos();
     }
     assertThat(Duration.ofNanos(now)).isGreaterThan(Duration.ofMinutes(1));
   }
@@ -80,22 +80,22 @@ class RedirectPolicyTest {
   @Test
   void ofTheCallsThatRequireALeaderOnlyWatchesAreRedirectedWhenTheOthersRefuse() {
     member.health = member.health.toBuilder().setQuorumRefuses(true).build();
-    assertThat(policy.onArrival(go(CallKind.WATCH, true, 1), now)).isEqualTo(REJECT);
-    assertThat(policy.onArrival(go(CallKind.WRITE, true, 1), now)).isEqualTo(SERVE);
-    assertThat(policy.onArrival(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
+    assertThat(policy.decideNewCall(go(CallKind.WATCH, true, 1), now)).isEqualTo(REJECT);
+    assertThat(policy.decideNewCall(go(CallKind.WRITE, true, 1), now)).isEqualTo(SERVE);
+    assertThat(policy.decideNewCall(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
   }
 
   @Test
   void aMemberThatReachesTheLeaderRenewsLeasesUntilARenewalHangs() {
-    assertThat(policy.onArrival(go(CallKind.KEEP_ALIVE, true, 0), now)).isEqualTo(REJECT);
+    assertThat(policy.decideNewCall(go(CallKind.KEEP_ALIVE, true, 0), now)).isEqualTo(REJECT);
     member.leaderId = 1;
     member.health = Health.newBuilder().setSickness(Sickness.DISK_STALLED).build();
     var call =
         new Attempt.Call(ClientKind.GO, CallKind.KEEP_ALIVE, true, CallOrigin.INTERNAL, null);
 
-    assertThat(policy.onArrival(call.attempt(null, now), now)).isEqualTo(SERVE);
-    assertThat(policy.ends(call, call.kind(), false, Duration.ZERO, true, now)).isFalse();
-    assertThat(policy.ends(call, call.kind(), false, Duration.ofSeconds(1), false, now)).isTrue();
+    assertThat(policy.decideNewCall(call.toAttempt(null, now), now)).isEqualTo(SERVE);
+    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ZERO, true, now)).isFalse();
+    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ofSeconds(1), false, now)).isTrue();
   }
 
   @Test
@@ -111,13 +111,13 @@ class RedirectPolicyTest {
     for (int i = 0; i < 3; i++) {
       now += Duration.ofSeconds(1).toNanos();
       policy.onRejected(read, true, now);
-      assertThat(policy.onArrival(read, now)).isEqualTo(READMIT);
+      assertThat(policy.decideNewCall(read, now)).isEqualTo(READMIT);
     }
 
     policy.onRejected(read, true, now);
     now += Duration.ofSeconds(1).toNanos();
     policy.onRejected(read, true, now);
-    assertThat(policy.onArrival(read, now)).isInstanceOf(Verdict.Reject.class);
+    assertThat(policy.decideNewCall(read, now)).isInstanceOf(Verdict.Reject.class);
   }
 
   @Test
@@ -142,12 +142,12 @@ class RedirectPolicyTest {
 
   private void assertJavaWaitsFor(RedirectPolicy tested, Duration window) {
     var call = new Attempt.Call(ClientKind.JAVA, CallKind.WRITE, false, CallOrigin.INTERNAL, null);
-    assertThat(tested.onArrival(call.attempt(null, now), now)).isEqualTo(SERVE);
-    assertThat(tested.onArrival(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
+    assertThat(tested.decideNewCall(call.toAttempt(null, now), now)).isEqualTo(SERVE);
+    assertThat(tested.decideNewCall(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
     now += window.toNanos() - 1;
-    assertThat(tested.ends(call, call.kind(), false, window, false, now)).isFalse();
+    assertThat(tested.shouldAbortCall(call, call.kind(), false, window, false, now)).isFalse();
     now++;
-    assertThat(tested.ends(call, call.kind(), false, window, false, now)).isTrue();
-    assertThat(tested.onArrival(call.attempt(null, now), now)).isInstanceOf(Verdict.Reject.class);
+    assertThat(tested.shouldAbortCall(call, call.kind(), false, window, false, now)).isTrue();
+    assertThat(tested.decideNewCall(call.toAttempt(null, now), now)).isInstanceOf(Verdict.Reject.class);
   }
 }

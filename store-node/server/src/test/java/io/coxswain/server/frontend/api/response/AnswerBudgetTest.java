@@ -22,7 +22,7 @@ class AnswerBudgetTest {
   private final Ledger ledger = new Ledger(MemoryPlan.DEFAULT);
   private final FakeClock clock = new FakeClock();
   private final AnswerBudget budget = new AnswerBudget(ledger, clock);
-  private final AnswerBudget.Queue large = budget.large();
+  private final AnswerBudget.Queue large = budget.largeResponseQueue();
   private final AtomicInteger resets = new AtomicInteger();
   private int clients;
 
@@ -46,8 +46,8 @@ class AnswerBudgetTest {
   @Test
   void smallAnswersDoNotWaitForLargeOnes() {
     take(large.bytesMax()).join();
-    assertThat(budget.small().isFull(newClient())).isFalse();
-    assertThat(budget.small().reserve(newClient(), 1, false, () -> {})).isCompleted();
+    assertThat(budget.smallResponseQueue().isFull(newClient())).isFalse();
+    assertThat(budget.smallResponseQueue().reserve(newClient(), 1, false, () -> {})).isCompleted();
   }
 
   @Test

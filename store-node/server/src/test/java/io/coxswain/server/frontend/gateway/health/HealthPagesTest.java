@@ -71,14 +71,14 @@ class HealthPagesTest {
           return asked.getLast();
         };
     MemberHealth health = new MemberHealth(server.member, reads, server.member);
-    var first = health.linearizableRead();
-    var second = health.linearizableRead();
+    var first = health.checkLinearizableRead();
+    var second = health.checkLinearizableRead();
     assertThat(asked).hasSize(1);
     asked.getFirst().completeExceptionally(new RequestFailed(WireError.TIMEOUT));
     assertThat(first).isCompletedWithValue(Optional.of("etcdserver: request timed out"));
     assertThat(second).isCompletedWithValue(Optional.of("etcdserver: request timed out"));
 
-    var later = health.linearizableRead();
+    var later = health.checkLinearizableRead();
     assertThat(asked).hasSize(2);
     asked.getLast().complete(null);
     assertThat(later).isCompletedWithValue(Optional.empty());

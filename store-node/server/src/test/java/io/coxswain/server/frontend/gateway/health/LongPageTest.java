@@ -91,7 +91,7 @@ class LongPageTest {
     }
 
     @Override
-    public void writeWhole(HttpReply answer) {
+    public void writeFullResponse(HttpReply answer) {
       events.add(Integer.toString(answer.status()));
     }
 

@@ -45,7 +45,7 @@ class StreamBudgetTest implements Users {
   @Test
   void anonymousStreamsAreFewAndShortLived() {
     assertThat(open("forged", 100)).isTrue();
-    budget.open(channel, _ -> null, () -> aborted.add("closed")).close();
+    budget.openSlot(channel, _ -> null, () -> aborted.add("closed")).close();
     assertThat(open("forged", 1)).isFalse();
 
     pass(14);
@@ -62,8 +62,8 @@ class StreamBudgetTest implements Users {
     pass(60);
 
     assertThat(aborted).isEmpty();
-    assertThat(budget.anonymousStreams().used()).isZero();
-    assertThat(budget.streams().used()).isEqualTo(100);
+    assertThat(budget.anonymousStreamPool().used()).isZero();
+    assertThat(budget.streamPool().used()).isEqualTo(100);
   }
 
   @Test
@@ -97,7 +97,7 @@ class StreamBudgetTest implements Users {
   }
 
   private boolean open(String token, long bytes) {
-    StreamBudget.Slot slot = budget.open(channel, _ -> token, () -> aborted.add(token));
+    StreamBudget.Slot slot = budget.openSlot(channel, _ -> token, () -> aborted.add(token));
     boolean admitted = slot.tryGrow(bytes);
     if (!admitted) {
       slot.close();
@@ -114,14 +114,14 @@ class StreamBudgetTest implements Users {
   @Test
   void waitingCallsAndStreamsBorrowFromEachOtherButLeaveAQuarterForConnections() {
     StreamBudget shared = new StreamBudget(() -> 1000, new FakeClock());
-    var waiters = shared.waitingCalls().open(Holder.INTERNAL, () -> {});
+    var waiters = shared.waitingCallPool().newReservation(Holder.INTERNAL, () -> {});
 
     assertThat(waiters.tryResize(501)).isFalse();
     assertThat(waiters.tryResize(500)).isTrue();
-    assertThat(shared.streams().capacity()).isEqualTo(250);
+    assertThat(shared.streamPool().capacity()).isEqualTo(250);
 
     waiters.release();
-    assertThat(shared.streams().open(Holder.INTERNAL, () -> {}).tryResize(500)).isTrue();
-    assertThat(shared.waitingCalls().capacity()).isEqualTo(250);
+    assertThat(shared.streamPool().newReservation(Holder.INTERNAL, () -> {}).tryResize(500)).isTrue();
+    assertThat(shared.waitingCallPool().capacity()).isEqualTo(250);
   }
 }
