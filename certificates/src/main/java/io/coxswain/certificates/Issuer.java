@@ -86,8 +86,8 @@ public final class Issuer {
     });
   }
 
-  private static void addUsagesAndAlternativeNames(X509v3CertificateBuilder builder, CertificateTemplate template)
-      throws IOException {
+  private static void addUsagesAndAlternativeNames(
+      X509v3CertificateBuilder builder, CertificateTemplate template) throws IOException {
     if (!template.usages().isEmpty()) {
       builder.addExtension(
           Extension.extendedKeyUsage,
@@ -150,11 +150,11 @@ public final class Issuer {
     }
   }
 
-  private interface Making {
+  private interface CertificateIssuance {
     KeyedCertificate make() throws IOException, GeneralSecurityException, OperatorCreationException;
   }
 
-  private static KeyedCertificate issueUnchecked(Making action) {
+  private static KeyedCertificate issueUnchecked(CertificateIssuance action) {
     try {
       return action.make();
     } catch (IOException | GeneralSecurityException | OperatorCreationException impossible) {

@@ -1,6 +1,6 @@
 package io.coxswain.operator;
 
-import io.coxswain.operator.controller.Rights;
+import io.coxswain.operator.controller.RbacPermissions;
 import io.coxswain.operator.metrics.Metric;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
-  private final Optional<Rights.Lease> lease;
+  private final Optional<RbacPermissions.Lease> lease;
   private final String identity;
   private final CompletableFuture<Boolean> elected = new CompletableFuture<>();
   private volatile boolean stopping;
 
   /// @param lease the Lease to compete for; empty disables leader election
   /// @param identity this replica's holder identity
-  LeaderElection(Optional<Rights.Lease> lease, String identity, OperatorMetrics metrics) {
+  LeaderElection(Optional<RbacPermissions.Lease> lease, String identity, OperatorMetrics metrics) {
     this.lease = lease;
     this.identity = identity;
     if (lease.isEmpty()) {

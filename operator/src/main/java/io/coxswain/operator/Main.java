@@ -1,7 +1,7 @@
 package io.coxswain.operator;
 
 import io.coxswain.operator.controller.PlatformProbe;
-import io.coxswain.operator.controller.Rights;
+import io.coxswain.operator.controller.RbacPermissions;
 import io.coxswain.operator.controller.StoreClusterController;
 import io.coxswain.operator.log.StrayOutput;
 import io.coxswain.operator.metrics.ApiRequestTimer;
@@ -83,7 +83,7 @@ public final class Main {
     LOG.atInfo()
         .addKeyValue("address", ":" + health.port())
         .log("listening for probes and Prometheus");
-    awaitPermissions(new Rights(client, settings.watchNamespaces(), settings.lease()));
+    awaitPermissions(new RbacPermissions(client, settings.watchNamespaces(), settings.lease()));
     warnIfCrdIsOutdated(client);
     Platform platform = awaitPlatform(client, settings.userIds());
     StoreClusterController controller =
@@ -123,7 +123,7 @@ public final class Main {
   }
 
   /// Logs the missing RBAC permissions and blocks until they are granted.
-  private static void awaitPermissions(Rights rights) throws InterruptedException {
+  private static void awaitPermissions(RbacPermissions rights) throws InterruptedException {
     List<String> before = List.of();
     for (List<String> missing = missingPermissions(rights);
         !missing.isEmpty();
@@ -139,7 +139,7 @@ public final class Main {
     }
   }
 
-  private static List<String> missingPermissions(Rights rights) {
+  private static List<String> missingPermissions(RbacPermissions rights) {
     try {
       return rights.missing();
     } catch (KubernetesClientException failure) {

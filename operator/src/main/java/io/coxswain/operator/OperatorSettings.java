@@ -2,7 +2,7 @@ package io.coxswain.operator;
 
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.controller.PlatformProbe;
-import io.coxswain.operator.controller.Rights;
+import io.coxswain.operator.controller.RbacPermissions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ import java.util.Set;
 /// @param plan the planner settings, which apply to all clusters
 record OperatorSettings(
     Set<String> watchNamespaces,
-    Optional<Rights.Lease> lease,
+    Optional<RbacPermissions.Lease> lease,
     String identity,
     int healthPort,
     PlatformProbe.UserIds userIds,
@@ -65,7 +65,7 @@ record OperatorSettings(
 
     return new OperatorSettings(
         Set.copyOf(reader.list(WATCH_NAMESPACES)),
-        reader.text(POD_NAMESPACE).map(namespace -> new Rights.Lease(namespace, lease)),
+        reader.text(POD_NAMESPACE).map(namespace -> new RbacPermissions.Lease(namespace, lease)),
         reader.text(POD_NAME).orElse(OWN_NAME),
         (int) reader.number(HEALTH_PORT, DEFAULT_HEALTH_PORT, 0, PORT_MAX),
         userIds(reader.text(USER_IDS).orElse("auto")),

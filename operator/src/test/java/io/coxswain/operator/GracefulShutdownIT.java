@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.apiserver.StoredLease;
-import io.coxswain.operator.controller.Rights;
+import io.coxswain.operator.controller.RbacPermissions;
 import io.coxswain.operator.controller.StoreClusterController;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.model.ModelWorld;
@@ -122,7 +122,8 @@ class GracefulShutdownIT {
                 Clock.systemUTC(),
                 metrics)) {
       LeaderElection election =
-          new LeaderElection(Optional.of(new Rights.Lease("demo", "lease")), "leader", metrics);
+          new LeaderElection(
+              Optional.of(new RbacPermissions.Lease("demo", "lease")), "leader", metrics);
       Operator operator = new Operator(overrider -> Main.configure(overrider, client, election));
       controller.register(operator, namespaces);
       operator.start();

@@ -3,7 +3,7 @@ package io.coxswain.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.operator.chart.Chart;
-import io.coxswain.operator.controller.Rights;
+import io.coxswain.operator.controller.RbacPermissions;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -34,7 +34,7 @@ class LeaderElectionTest {
   }
 
   /// What the operator makes of the chart's environment.
-  private static Rights.Lease lease(String release) {
+  private static RbacPermissions.Lease lease(String release) {
     Map<String, String> environment = new HashMap<>(Map.of("POD_NAMESPACE", NAMESPACE));
     Chart.ofRelease(release, Deployment.class)
         .getFirst()
@@ -55,7 +55,7 @@ class LeaderElectionTest {
     try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
       LeaderElection election =
           new LeaderElection(
-              Optional.of(new Rights.Lease(NAMESPACE, "red")), "operator-0", metrics);
+              Optional.of(new RbacPermissions.Lease(NAMESPACE, "red")), "operator-0", metrics);
       LeaderCallbacks callbacks =
           ConfigurationService.newOverriddenConfigurationService(election::configure)
               .getLeaderElectionConfiguration()

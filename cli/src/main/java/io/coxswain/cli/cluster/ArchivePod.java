@@ -84,7 +84,11 @@ public final class ArchivePod {
   public int run(List<String> command, String key, PrintWriter out, PrintWriter err)
       throws InterruptedException {
     List<String> arguments =
-        Stream.of(List.of("backup"), command, agentFlags(STORAGE_FLAGS), List.of(escapeKeyArgument(key)))
+        Stream.of(
+                List.of("backup"),
+                command,
+                agentFlags(STORAGE_FLAGS),
+                List.of(escapeKeyArgument(key)))
             .flatMap(List::stream)
             .toList();
     var pods = cluster.client().pods().inNamespace(cluster.names().namespace());

@@ -57,7 +57,9 @@ public final class DryApply {
     return cluster
         .resourceClient(UntypedStoreCluster.class)
         .withName(cluster.names().name())
-        .patch(dry, buildMergePatch(serialization.unmarshal(applied, JsonNode.class), file).toString());
+        .patch(
+            dry,
+            buildMergePatch(serialization.unmarshal(applied, JsonNode.class), file).toString());
   }
 
   /// Builds the patch of kubectl's three-way merge. It removes fields that are in the last applied

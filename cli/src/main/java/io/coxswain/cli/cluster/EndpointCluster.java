@@ -107,7 +107,7 @@ public final class EndpointCluster implements Cluster {
 
   @Override
   public Map<String, Instant> certificateExpiries() {
-    return CertificateEnds.expiryOf(members.credentials())
+    return CertificateExpiryReader.expiryOf(members.credentials())
         .map(end -> Map.of("your client certificate", end))
         .orElse(Map.of());
   }

@@ -56,7 +56,8 @@ final class Kubeconfig {
         .map(File::new)
         .filter(file -> file.isFile() && file.length() > 0)
         .forEach(kubeconfig::read);
-    Config config = kubeconfig.configWithExecPlugin(context).orElseGet(() -> Config.autoConfigure(context));
+    Config config =
+        kubeconfig.configWithExecPlugin(context).orElseGet(() -> Config.autoConfigure(context));
     Optional.ofNullable(config.getCurrentContext())
         .filter(current -> context == null || context.equals(current.getName()))
         .flatMap(kubeconfig::clusterOf)

@@ -63,7 +63,8 @@ public final class KubernetesCluster implements Cluster {
 
   /// The client for objects of a kind in the cluster's namespace.
   public <T extends HasMetadata>
-      NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> resourceClient(Class<T> kind) {
+      NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> resourceClient(
+          Class<T> kind) {
     return client().resources(kind).inNamespace(names.namespace());
   }
 
@@ -189,7 +190,8 @@ public final class KubernetesCluster implements Cluster {
   }
 
   private Optional<Map<String, String>> readSecret(String name) {
-    return listOrEmpty(() -> Stream.ofNullable(resourceClient(Secret.class).withName(name).get()).toList())
+    return listOrEmpty(
+            () -> Stream.ofNullable(resourceClient(Secret.class).withName(name).get()).toList())
         .stream()
         .map(secret -> SecretView.of(secret).data())
         .findFirst();
@@ -200,7 +202,7 @@ public final class KubernetesCluster implements Cluster {
     Map<String, Instant> expiries = new TreeMap<>();
     for (Secret secret : listOrEmpty(() -> ownedObjects(Secret.class))) {
       String name = "Secret " + secret.getMetadata().getName();
-      CertificateEnds.expiryOf(ClientCredentials.of(name, SecretView.of(secret).data()))
+      CertificateExpiryReader.expiryOf(ClientCredentials.of(name, SecretView.of(secret).data()))
           .ifPresent(end -> expiries.put(name, end));
     }
     return expiries;

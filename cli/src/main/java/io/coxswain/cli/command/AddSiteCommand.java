@@ -80,7 +80,8 @@ final class AddSiteCommand extends Subcommand {
       ClusterNames joining = namesForNewSite(cluster.names());
       terminal()
           .out()
-          .print(new SiteManifests(Sites.of(cluster), joining, wanted, replicas).renderYaml(cluster));
+          .print(
+              new SiteManifests(Sites.of(cluster), joining, wanted, replicas).renderYaml(cluster));
       terminal().out().flush();
       terminal()
           .printProgress(

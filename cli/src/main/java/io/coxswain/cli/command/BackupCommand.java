@@ -95,7 +95,8 @@ final class BackupCommand extends Subcommand {
   private void save(Cluster cluster, Path to) throws IOException {
     try (NewFile snapshot = new NewFile(to)) {
       long bytes =
-          Questions.sendToAnyMember(cluster, cluster.addresses(), member -> save(member, snapshot));
+          AnyMemberRequests.sendToAnyMember(
+              cluster, cluster.addresses(), member -> save(member, snapshot));
       snapshot.commit();
       terminal()
           .out()

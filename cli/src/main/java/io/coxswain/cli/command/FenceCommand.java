@@ -33,7 +33,8 @@ final class FenceCommand extends Subcommand {
       String clusterId = KubernetesCluster.status(resource).clusterId();
       if (resource.getSpec().standby() == null || clusterId == null) {
         throw new UserError(
-            "%s is not a running cluster with spec.standby. See docs/standby.md.", cluster.displayName());
+            "%s is not a running cluster with spec.standby. See docs/standby.md.",
+            cluster.displayName());
       }
       consent.require(
           terminal(),

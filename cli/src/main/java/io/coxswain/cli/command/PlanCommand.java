@@ -59,7 +59,10 @@ final class PlanCommand extends Subcommand {
       }
       Optional<UntypedStoreCluster> present =
           Optional.ofNullable(
-              cluster.resourceClient(UntypedStoreCluster.class).withName(cluster.names().name()).get());
+              cluster
+                  .resourceClient(UntypedStoreCluster.class)
+                  .withName(cluster.names().name())
+                  .get());
       UntypedStoreCluster proposed =
           wanted.map(one -> DryApply.run(cluster, present, one)).orElseGet(present::orElseThrow);
       JsonNode before =
@@ -71,7 +74,8 @@ final class PlanCommand extends Subcommand {
               forecast(cluster, proposed));
       if (wanted.isPresent() && report.changes().isEmpty()) {
         terminal()
-            .printProgress("The file changes nothing in the spec of " + cluster.displayName() + ".");
+            .printProgress(
+                "The file changes nothing in the spec of " + cluster.displayName() + ".");
       }
       terminal().show(output.format, report, PlanScreen.render(report, terminal().style()));
     }

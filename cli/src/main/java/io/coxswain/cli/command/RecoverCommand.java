@@ -94,7 +94,8 @@ final class RecoverCommand extends Subcommand {
           "recover",
           StoreTaskSpec.recoverQuorum(
               cluster.names().name(), survivor, abandonSites.isEmpty() ? null : abandonSites));
-    } else if (Rejoin.findConditionWithReason(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isEmpty()) {
+    } else if (Rejoin.findConditionWithReason(resource, "DataLossPossible", Reason.QUORUM_RECOVERED)
+        .isEmpty()) {
       throw new UserError(
           "%s has not lost its quorum: %s. Run kubectl coxswain diagnose %s -n %s.",
           cluster.displayName(),
@@ -146,6 +147,7 @@ final class RecoverCommand extends Subcommand {
   /// A coarse check for a lost quorum. The operator runs the exact safety checks.
   private static boolean hasNoLeader(StoreCluster resource) {
     return Stream.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.UNREACHABLE)
-        .anyMatch(reason -> Rejoin.findConditionWithReason(resource, "Available", reason).isPresent());
+        .anyMatch(
+            reason -> Rejoin.findConditionWithReason(resource, "Available", reason).isPresent());
   }
 }

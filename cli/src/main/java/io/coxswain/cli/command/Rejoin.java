@@ -30,7 +30,8 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
   private static final Duration POLL = Duration.ofMillis(500);
 
   /// Returns the condition of this type if it has the given reason, and otherwise empty.
-  static Optional<Condition> findConditionWithReason(StoreCluster resource, String type, Reason reason) {
+  static Optional<Condition> findConditionWithReason(
+      StoreCluster resource, String type, Reason reason) {
     return KubernetesCluster.condition(resource, type)
         .filter(found -> found.reason().equals(reason.pascalCase()));
   }
@@ -47,7 +48,8 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
         printResult(resource);
         return;
       }
-      Optional<Condition> kept = findConditionWithReason(resource, "Progressing", Reason.VOLUME_KEPT);
+      Optional<Condition> kept =
+          findConditionWithReason(resource, "Progressing", Reason.VOLUME_KEPT);
       String message =
           KubernetesCluster.condition(resource, "Progressing").map(Condition::message).orElse("");
       if (kept.isPresent()) {
@@ -78,8 +80,10 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     StoreClusterStatus status = KubernetesCluster.status(resource);
     terminal
         .out()
-        .printf("Done: %s has %d healthy members.%n", cluster.displayName(), status.votingMembers());
-    if (findConditionWithReason(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isPresent()) {
+        .printf(
+            "Done: %s has %d healthy members.%n", cluster.displayName(), status.votingMembers());
+    if (findConditionWithReason(resource, "DataLossPossible", Reason.QUORUM_RECOVERED)
+        .isPresent()) {
       terminal
           .out()
           .printf(
@@ -96,7 +100,8 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
       if (!words.contains(name)) {
         continue;
       }
-      PersistentVolumeClaim pvc = cluster.resourceClient(PersistentVolumeClaim.class).withName(name).get();
+      PersistentVolumeClaim pvc =
+          cluster.resourceClient(PersistentVolumeClaim.class).withName(name).get();
       if (pvc != null && holdsOldData(resource, pvc)) {
         confirmPvcDeletion(name, pod);
         Pod user = cluster.resourceClient(Pod.class).withName(pod).get();

@@ -34,7 +34,8 @@ final class RestartCommand extends Subcommand {
       if (Requests.requireMembers(cluster, members).size() == 1) {
         consent.require(
             terminal(),
-            cluster.displayName() + " has only one member, so it is unavailable during the restart.",
+            cluster.displayName()
+                + " has only one member, so it is unavailable during the restart.",
             "yes");
       }
       requests.submitTask(

@@ -20,7 +20,8 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
     SitesStatus status = KubernetesCluster.status(resource).sites();
     if (status == null || status.knownMembers().isEmpty()) {
       throw new UserError(
-          "%s has no status.sites yet. Wait until it is Ready, then try again.", cluster.displayName());
+          "%s has no status.sites yet. Wait until it is Ready, then try again.",
+          cluster.displayName());
     }
     return new Sites(cluster.displayName(), resource, own, status);
   }

@@ -112,7 +112,9 @@ final class TargetOptions {
     }
     Namespace opened = Namespace.open(kubeconfig, context, inNamespace);
     return new KubernetesCluster(
-        opened, name == null ? opened.requireSingleClusterName() : stripKindPrefix(name), credentials(Map.of()));
+        opened,
+        name == null ? opened.requireSingleClusterName() : stripKindPrefix(name),
+        credentials(Map.of()));
   }
 
   /// Rejects `--user` and `--cert` for commands that run with a pod's credentials. The flags would

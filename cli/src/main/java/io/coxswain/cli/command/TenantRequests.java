@@ -61,7 +61,8 @@ final class TenantRequests {
         MemberCall.of(AdminGrpc.getListTenantsMethod(), request, Members.DESCRIBE_TIMEOUT)
             .emptyOnError(Failures::isUnimplemented);
     ListTenantsResponse none = ListTenantsResponse.getDefaultInstance();
-    return LimitsReport.of(cluster.members().read(addresses, one -> list.execute(one).orElse(none)));
+    return LimitsReport.of(
+        cluster.members().read(addresses, one -> list.execute(one).orElse(none)));
   }
 
   Optional<Tenant> find(String name) {
@@ -82,7 +83,7 @@ final class TenantRequests {
   }
 
   private <T> T callAnyMember(MemberCall<T> request) {
-    return Questions.sendToAnyMember(
+    return AnyMemberRequests.sendToAnyMember(
         cluster,
         addresses,
         member -> {

@@ -62,7 +62,7 @@ final class TopCommand extends Subcommand {
       Members members = cluster.members();
       List<Members.Address> addresses = cluster.addresses();
       MeasureKeysResponse sizes =
-          Questions.sendToAnyMember(
+          AnyMemberRequests.sendToAnyMember(
               cluster,
               addresses,
               member ->

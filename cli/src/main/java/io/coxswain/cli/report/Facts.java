@@ -60,7 +60,8 @@ public record Facts(
     Map<String, Instant> expiries = cluster.certificateExpiries();
     List<Reply<DescribeResponse>> replied = replies.join();
     List<Finding> stalls = OlderMembers.detectStalls(cluster.members(), addresses.join(), replied);
-    return new Facts(cluster.displayName(), Instant.now(), replied, resource, tasks, expiries, stalls);
+    return new Facts(
+        cluster.displayName(), Instant.now(), replied, resource, tasks, expiries, stalls);
   }
 
   Stream<DescribeResponse> responses() {

@@ -24,23 +24,23 @@ import org.jspecify.annotations.Nullable;
 /// conditions. A lost quorum comes first, and otherwise causes come before their consequences.
 final class Problems {
   /// @param healthyStatus the condition's status in a healthy cluster
-  private record Watched(String type, String healthyStatus, boolean harmful) {}
+  private record WatchedCondition(String type, String healthyStatus, boolean harmful) {}
 
-  private static final List<Watched> CONDITIONS =
+  private static final List<WatchedCondition> CONDITIONS =
       List.of(
-          new Watched("Available", "True", true),
-          new Watched("SpecAccepted", "True", true),
-          new Watched("VolumesReady", "True", true),
-          new Watched("Degraded", "False", true),
-          new Watched("DataLossPossible", "False", true),
-          new Watched("CertificatesReady", "True", true),
-          new Watched("BackupReady", "True", true),
-          new Watched("ReplicationHealthy", "True", true),
-          new Watched("Stalled", "False", true),
-          new Watched("AuthReady", "True", false),
-          new Watched("TakeoverReady", "True", false),
-          new Watched("SitesHealthy", "True", false),
-          new Watched("TopologyHealthy", "True", false));
+          new WatchedCondition("Available", "True", true),
+          new WatchedCondition("SpecAccepted", "True", true),
+          new WatchedCondition("VolumesReady", "True", true),
+          new WatchedCondition("Degraded", "False", true),
+          new WatchedCondition("DataLossPossible", "False", true),
+          new WatchedCondition("CertificatesReady", "True", true),
+          new WatchedCondition("BackupReady", "True", true),
+          new WatchedCondition("ReplicationHealthy", "True", true),
+          new WatchedCondition("Stalled", "False", true),
+          new WatchedCondition("AuthReady", "True", false),
+          new WatchedCondition("TakeoverReady", "True", false),
+          new WatchedCondition("SitesHealthy", "True", false),
+          new WatchedCondition("TopologyHealthy", "True", false));
 
   /// Reasons that reflect the user's configuration and are not reported.
   private static final Set<Reason> IGNORED_REASONS =
@@ -266,7 +266,7 @@ final class Problems {
         remedy(reason));
   }
 
-  private void addIfUnhealthy(Watched watched) {
+  private void addIfUnhealthy(WatchedCondition watched) {
     Optional<Condition> bad =
         facts
             .condition(watched.type())

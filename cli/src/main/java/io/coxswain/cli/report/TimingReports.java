@@ -40,14 +40,14 @@ public final class TimingReports {
   private final DescribeResponse freshest;
   private final List<MemberHistory> members;
 
-  private record Seen(Instant at, TimingEpoch epoch) {
+  private record ObservedEpoch(Instant at, TimingEpoch epoch) {
     /// Merges two observations of an epoch. The earlier reason wins, because it explains the
     /// change; a later one may only say why the leader keeps the timeouts.
-    Seen merge(Seen other) {
+    ObservedEpoch merge(ObservedEpoch other) {
       if (other.at.isBefore(at)) {
         return other.merge(this);
       }
-      return epoch.getReason().isEmpty() ? new Seen(at, other.epoch) : this;
+      return epoch.getReason().isEmpty() ? new ObservedEpoch(at, other.epoch) : this;
     }
 
     Timeouts timeouts() {
@@ -100,7 +100,7 @@ public final class TimingReports {
   }
 
   /// The current epoch, which is also available from members that keep no history.
-  private Seen currentEpoch() {
+  private ObservedEpoch currentEpoch() {
     Timing current = freshest.getTiming().getCurrent();
     TimingEpoch.Builder epoch =
         TimingEpoch.newBuilder()
@@ -113,7 +113,7 @@ public final class TimingReports {
         && change.getElectionMillis() == epoch.getElectionMillis()) {
       epoch.setBinding(change.getBinding()).setReason(change.getReason());
     }
-    return new Seen(now, epoch.build());
+    return new ObservedEpoch(now, epoch.build());
   }
 
   private Optional<TimingReport.Target> target() {
@@ -133,17 +133,19 @@ public final class TimingReports {
   }
 
   private List<Epoch> epochs() {
-    TreeMap<Long, Seen> byEpoch = new TreeMap<>();
+    TreeMap<Long, ObservedEpoch> byEpoch = new TreeMap<>();
     for (MemberHistory member : members) {
       for (TimingEpoch epoch : member.historyOrEmpty().getEpochsList()) {
         byEpoch.merge(
-            epoch.getEpoch(), new Seen(member.timeOf(epoch.getAgeMillis()), epoch), Seen::merge);
+            epoch.getEpoch(),
+            new ObservedEpoch(member.timeOf(epoch.getAgeMillis()), epoch),
+            ObservedEpoch::merge);
       }
     }
     // Merge the current epoch last, so that its reason is used only if no history has one.
-    byEpoch.merge(currentEpoch().epoch().getEpoch(), currentEpoch(), Seen::merge);
-    List<Seen> ordered = new ArrayList<>();
-    for (Seen seen : byEpoch.descendingMap().values()) {
+    byEpoch.merge(currentEpoch().epoch().getEpoch(), currentEpoch(), ObservedEpoch::merge);
+    List<ObservedEpoch> ordered = new ArrayList<>();
+    for (ObservedEpoch seen : byEpoch.descendingMap().values()) {
       // A member that catches up sees old epochs after the cluster has replaced them.
       if (!ordered.isEmpty() && seen.at().isAfter(ordered.getFirst().at())) {
         continue;
@@ -157,7 +159,7 @@ public final class TimingReports {
     return ordered.stream().map(TimingReports::epoch).toList();
   }
 
-  private static Epoch epoch(Seen seen) {
+  private static Epoch epoch(ObservedEpoch seen) {
     boolean tuned = !seen.epoch().getReason().isEmpty();
     return new Epoch(
         seen.epoch().getEpoch(),

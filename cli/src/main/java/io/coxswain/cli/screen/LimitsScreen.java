@@ -69,7 +69,9 @@ public final class LimitsScreen {
     tenants.stream()
         .sorted(Comparator.comparingDouble(LimitsScreen::highestUsageRatio).reversed())
         .forEach(tenant ->
-            table.add(highestUsageRatio(tenant) > NEARLY_FULL ? Tone.WARNING : Tone.PLAIN, usageCells(tenant)));
+            table.add(
+                highestUsageRatio(tenant) > NEARLY_FULL ? Tone.WARNING : Tone.PLAIN,
+                usageCells(tenant)));
     return table.renderToFit(style, List.of("HISTORY"));
   }
 
@@ -81,7 +83,9 @@ public final class LimitsScreen {
     return List.of(
         tenant.name(),
         tenant.mode(),
-        hasPrefixes ? formatUsage(tenant.bytes(), size) + (tenant.counting() ? " (counting)" : "") : "-",
+        hasPrefixes
+            ? formatUsage(tenant.bytes(), size) + (tenant.counting() ? " (counting)" : "")
+            : "-",
         hasPrefixes ? size.apply(tenant.historyBytes()) : "-",
         hasPrefixes ? formatUsage(tenant.keys(), Long::toString) : "-",
         hasUsers ? formatUsage(tenant.leases(), Long::toString) : "-",

@@ -94,7 +94,8 @@ final class MemberPicture {
       }
       table.add(
           links(from).allMatch(Link::connected) ? Tone.PLAIN : Tone.WARNING,
-          Stream.concat(Stream.of(from.name()), members.stream().map(to -> formatRoundTrip(from, to)))
+          Stream.concat(
+                  Stream.of(from.name()), members.stream().map(to -> formatRoundTrip(from, to)))
               .toList());
     }
     return "\n" + table.render(style);

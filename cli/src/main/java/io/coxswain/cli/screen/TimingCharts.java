@@ -45,7 +45,8 @@ final class TimingCharts {
                 .mapToInt(series -> label(series).length())
                 .reduce("heartbeat".length(), Math::max);
     int width = columns - labelWidth - FIGURES.formatted("", "").length();
-    this.charts = Sparklines.withWindowCovering(oldest, Instant.parse(report.at()), width, style.unicode());
+    this.charts =
+        Sparklines.withWindowCovering(oldest, Instant.parse(report.at()), width, style.unicode());
   }
 
   /// Renders the charts, or returns an empty string if no member has measurements.
@@ -100,7 +101,9 @@ final class TimingCharts {
       return;
     }
     double top =
-        group.stream().mapToDouble(one -> maxMillis(one.points())).reduce(TOP_MILLIS_MIN, Math::max);
+        group.stream()
+            .mapToDouble(one -> maxMillis(one.points()))
+            .reduce(TOP_MILLIS_MIN, Math::max);
     appendHeading(title + ", from 0 to " + Units.millis(top), "");
     group.forEach(series -> appendRow(label(series), series.points(), top));
   }
@@ -116,7 +119,8 @@ final class TimingCharts {
         FIGURES.formatted(
             current ? formatMillis(points.getLast().millis()) : "-",
             points.isEmpty() ? "-" : formatMillis(maxMillis(points)));
-    String line = padRight(INDENT + label, labelWidth) + charts.renderLine(points, topMillis) + figures;
+    String line =
+        padRight(INDENT + label, labelWidth) + charts.renderLine(points, topMillis) + figures;
     text.append(style.colourize(Tone.PLAIN, line)).append('\n');
   }
 

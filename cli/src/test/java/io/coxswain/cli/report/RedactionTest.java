@@ -44,9 +44,12 @@ class RedactionTest {
     String json = "{\"msg\":\"scaling\",\"namespace\":\"%s\",\"storecluster\":\"%s\"}";
     assertThat(Redaction.isLogLineAboutCluster(json.formatted("db", "db"), "db", "db")).isTrue();
     assertThat(Redaction.isLogLineAboutCluster(json.formatted("team", "db"), "db", "db")).isFalse();
-    assertThat(Redaction.isLogLineAboutCluster(json.formatted("db", "other"), "db", "db")).isFalse();
-    assertThat(Redaction.isLogLineAboutCluster("INFO Reconciler db/db: scaling", "db", "db")).isTrue();
-    assertThat(Redaction.isLogLineAboutCluster("INFO Reconciler team-db/db: scaling", "db", "db")).isFalse();
+    assertThat(Redaction.isLogLineAboutCluster(json.formatted("db", "other"), "db", "db"))
+        .isFalse();
+    assertThat(Redaction.isLogLineAboutCluster("INFO Reconciler db/db: scaling", "db", "db"))
+        .isTrue();
+    assertThat(Redaction.isLogLineAboutCluster("INFO Reconciler team-db/db: scaling", "db", "db"))
+        .isFalse();
   }
 
   @Test

@@ -176,9 +176,11 @@ class SickMembersTest {
     Supplier<List<Reply<DescribeResponse>>> describe =
         () -> members.stream().map(this::reply).toList();
 
-    assertThat(StallCheck.isStallReported(StallCheck.describeAndRecheckStall(describe, _ -> {}))).isTrue();
+    assertThat(StallCheck.isStallReported(StallCheck.describeAndRecheckStall(describe, _ -> {})))
+        .isTrue();
     assertThat(
-            StallCheck.isStallReported(StallCheck.describeAndRecheckStall(describe, _ -> health.setLeaderWorks(true))))
+            StallCheck.isStallReported(
+                StallCheck.describeAndRecheckStall(describe, _ -> health.setLeaderWorks(true))))
         .isFalse();
   }
 }

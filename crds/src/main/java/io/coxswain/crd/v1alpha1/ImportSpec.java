@@ -21,17 +21,14 @@ public record ImportSpec(
             "Client URLs of the source etcd. List the members themselves, because a Service drops"
                 + " them while they are fenced during the switchover.")
         @Required
-        @Size(min = 1, max = 16)
-        @ValidationRule(
+        @Size(min = 1, max = 16) @ValidationRule(
             value = "self.all(item, item.matches(r'" + BackupStorageSpec.URL + "'))",
             message = Messages.IMPORT_ENDPOINTS)
         List<@Size(max = 253) String> endpoints,
     @JsonPropertyDescription(
             "A Secret with the credentials for root access to the source etcd: ca.crt, tls.crt,"
                 + " tls.key, username and password, as needed.")
-        @Size(max = 253)
-        @Pattern(CertificateSourceSpec.OBJECT_NAME)
-        @Nullable String credentialsSecretName,
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String credentialsSecretName,
     @JsonPropertyDescription(
             "Experimental. Replicates as a learner of etcd 3.6 or 3.7 instead of as a client, so"
                 + " that users can change during the import.")
@@ -45,15 +42,12 @@ public record ImportSpec(
       @JsonPropertyDescription(
               "The URL at which etcd's members reach the importer. It must route to port 2380 of"
                   + " the Service NAME-import. Default: that Service's in-cluster DNS name.")
-          @Size(max = 253)
-          @ValidationRule(
+          @Size(max = 253) @ValidationRule(
               value = "self.matches(r'" + BackupStorageSpec.URL + "')",
               message = Messages.IMPORT_PEER_URL)
           @Nullable String peerURL,
       @JsonPropertyDescription(
               "A Secret with ca.crt, tls.crt and tls.key. Required if etcd uses peer TLS.")
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          @Nullable String secretName)
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String secretName)
       implements ImportSpecLearnerBuilder.With {}
 }

@@ -28,8 +28,7 @@ public record StandbySpec(
         @Nullable InitialRole initialRole,
     @JsonPropertyDescription("Client URLs of the cluster in the other site. They must use https.")
         @Required
-        @Size(min = 1, max = 16)
-        @ValidationRule(
+        @Size(min = 1, max = 16) @ValidationRule(
             value = "self.all(item, item.matches(r'" + TLS_URL + "'))",
             message = Messages.STANDBY_ENDPOINTS)
         List<@Size(max = 253) String> remoteEndpoints,
@@ -37,9 +36,7 @@ public record StandbySpec(
             "A Secret with the credentials for root access to the other cluster: ca.crt, tls.crt"
                 + " and tls.key, and username and password if needed.")
         @Required
-        @Size(max = 253)
-        @Pattern(CertificateSourceSpec.OBJECT_NAME)
-        String credentialsSecretName,
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) String credentialsSecretName,
     @JsonPropertyDescription(
             "The other cluster's spec.backup.storage. A standby catches up from it after a long"
                 + " outage. Without it, such a standby must be created again.")

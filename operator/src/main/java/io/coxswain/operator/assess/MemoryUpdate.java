@@ -5,9 +5,9 @@ import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.user.Logins;
 import io.coxswain.operator.view.ClusterMemory;
+import io.coxswain.operator.view.ClusterMemory.CachedAuth;
 import io.coxswain.operator.view.ClusterMemory.CaughtUp;
-import io.coxswain.operator.view.ClusterMemory.SeenAuth;
-import io.coxswain.operator.view.ClusterMemory.Steady;
+import io.coxswain.operator.view.ClusterMemory.HealthyPeriod;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.PodView;
@@ -48,12 +48,12 @@ public final class MemoryUpdate {
         merge(before.applied(), applied),
         view.leader()
             .flatMap(leader ->
-                leader.auth().map(auth -> new SeenAuth(leader.report().clusterId(), auth)))
+                leader.auth().map(auth -> new CachedAuth(leader.report().clusterId(), auth)))
             .or(before::auth),
         Logins.pendingCredentials(view));
   }
 
-  private static Optional<Steady> healthyPeriod(ClusterView view) {
+  private static Optional<HealthyPeriod> healthyPeriod(ClusterView view) {
     boolean healthy =
         Health.of(view).filter(Health::allVotersHealthy).isPresent()
             && view.membersByPod().entrySet().stream()
@@ -65,7 +65,7 @@ public final class MemoryUpdate {
     return view.memory()
         .votersHealthy()
         .filter(before -> before.starts().equals(starts))
-        .or(() -> Optional.of(new Steady(starts, view.upMillis())));
+        .or(() -> Optional.of(new HealthyPeriod(starts, view.upMillis())));
   }
 
   private static Map<String, Long> unresponsiveSince(ClusterView view) {

@@ -21,9 +21,11 @@ public final class SiteBudget {
 
   public static int minAvailable(ClusterView view) {
     return Health.of(view)
-        .filter(
-            _ -> Sites.hasOpenTurn(view) || (opensBetweenTurns(view) && Sites.currentTurn(view).isEmpty()))
-        .map(health -> Math.max(minAvailableWhileOpen(view, health), ConnectedQuorum.minAvailable(view)))
+        .filter(_ ->
+            Sites.hasOpenTurn(view)
+                || (opensBetweenTurns(view) && Sites.currentTurn(view).isEmpty()))
+        .map(health ->
+            Math.max(minAvailableWhileOpen(view, health), ConnectedQuorum.minAvailable(view)))
         .orElseGet(() -> minAvailableWhileClosed(view));
   }
 

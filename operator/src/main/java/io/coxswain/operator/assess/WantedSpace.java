@@ -81,7 +81,8 @@ public final class WantedSpace {
     return maxAcrossMembers(view, MemberReport.Space::usedBytes) > quota / 100 * FULL_FROM_PERCENT;
   }
 
-  private static long maxAcrossMembers(ClusterView view, ToLongFunction<MemberReport.Space> figure) {
+  private static long maxAcrossMembers(
+      ClusterView view, ToLongFunction<MemberReport.Space> figure) {
     return view.answers().values().stream()
         .flatMap(answer -> answer.response().flatMap(MemberReport::space).stream())
         .mapToLong(figure)
@@ -110,7 +111,9 @@ public final class WantedSpace {
   }
 
   private static Optional<Long> explicitQuota(ClusterView view) {
-    return SiteOwner.inheritedSettings(view).map(OwnerSettings::getQuotaBytes).or(() -> specQuota(view));
+    return SiteOwner.inheritedSettings(view)
+        .map(OwnerSettings::getQuotaBytes)
+        .or(() -> specQuota(view));
   }
 
   private static Optional<Long> specQuota(ClusterView view) {

@@ -6,7 +6,7 @@ import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
-import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.assess.BootstrapSpecFingerprints;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.ClusterView;
@@ -67,7 +67,7 @@ public final class Restores {
                     spec.startsAsStandby() ? spec.standby() : spec.restore(),
                     spec.backup(),
                     usersFlag(view),
-                    MadeFrom.fingerprint(spec))))
+                    BootstrapSpecFingerprints.fingerprint(spec))))
         : Optional.empty();
   }
 

@@ -38,7 +38,9 @@ public final class Staging {
 
   /// Whether the first member's PVC is bound and not terminating.
   public static boolean hasVolume(ClusterView view) {
-    return Restores.firstMemberVolume(view).filter(volume -> volume.bound() && !volume.deleting()).isPresent();
+    return Restores.firstMemberVolume(view)
+        .filter(volume -> volume.bound() && !volume.deleting())
+        .isPresent();
   }
 
   /// The pod of the restore with this ID, unless it is missing or terminating.

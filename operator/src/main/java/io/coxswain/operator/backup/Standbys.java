@@ -64,7 +64,9 @@ public final class Standbys {
                 .flatMap(Release::parse)
                 .filter(release -> release.lacksFeatureLevel(CHECKED_LEVEL))
                 .isPresent()
-            || FeatureLevels.supportedLevel(view).filter(level -> level < CHECKED_LEVEL).isPresent();
+            || FeatureLevels.supportedLevel(view)
+                .filter(level -> level < CHECKED_LEVEL)
+                .isPresent();
     return !older || report(view).filter(ReplicatorReport::hasTakeover).isPresent();
   }
 

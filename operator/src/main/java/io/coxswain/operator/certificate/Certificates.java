@@ -40,8 +40,8 @@ public final class Certificates {
 
   private final ClusterView view;
   private final Duration trustDelay;
-  private final Authority memberCa;
-  private final Authority clientCa;
+  private final ManagedCa memberCa;
+  private final ManagedCa clientCa;
 
   private Certificates(ClusterView view) {
     ClusterNames names = view.names();
@@ -56,8 +56,8 @@ public final class Certificates {
     return Durations.of(tls.authorityTrustDelay(), TRUST_DELAY);
   }
 
-  private Authority desiredCa(String secret, String... trustingSecrets) {
-    return Authority.of(
+  private ManagedCa desiredCa(String secret, String... trustingSecrets) {
+    return ManagedCa.of(
         secret,
         existingSecret(secret),
         Stream.of(trustingSecrets).flatMap(name -> existingSecret(name).stream()).toList(),
@@ -184,7 +184,7 @@ public final class Certificates {
         ProvidedCertificates.clientCas(view)
             .orElseGet(() ->
                 casTrustedBy(names.serverSecret()).stream()
-                    .filter(one -> !Authority.hasName(names.clientCaSecret(), one))
+                    .filter(one -> !ManagedCa.hasName(names.clientCaSecret(), one))
                     .toList());
     return clientCa.bundle() + Chains.pem(more);
   }
@@ -223,14 +223,17 @@ public final class Certificates {
   private CertificateTemplate template(String subject, List<String> hosts, Set<Usage> usages) {
     Instant now = view.now();
     return new CertificateTemplate(
-        subject, hosts, usages, now.minus(Authority.SKEW), now.plus(LIFETIME));
+        subject, hosts, usages, now.minus(ManagedCa.SKEW), now.plus(LIFETIME));
   }
 
   /// Returns the Secret's certificate and key if they can be kept, and otherwise issues new ones.
-  private SecretView keepOrIssue(String secret, Authority signer, CertificateTemplate template) {
+  private SecretView keepOrIssue(String secret, ManagedCa signer, CertificateTemplate template) {
     return existingSecret(secret)
         .filter(existing ->
-            existing.keyedCertificate().filter(keyed -> canKeep(keyed, signer, template)).isPresent())
+            existing
+                .keyedCertificate()
+                .filter(keyed -> canKeep(keyed, signer, template))
+                .isPresent())
         .orElseGet(() -> {
           KeyedCertificate issued = Issuer.issue(signer.signer(), template);
           return new SecretView(issued.certificatePem(), issued.keyPem(), signer.bundle());
@@ -248,7 +251,7 @@ public final class Certificates {
   }
 
   private boolean canKeep(
-      KeyedCertificate existing, Authority signer, CertificateTemplate template) {
+      KeyedCertificate existing, ManagedCa signer, CertificateTemplate template) {
     Instant now = view.now();
     if (!signer.trustsIssuerOf(existing.certificate())
         || !template.matches(existing.certificate())) {
@@ -256,8 +259,8 @@ public final class Certificates {
     }
     boolean fresh =
         signer.hasSigned(existing.certificate())
-            && !Authority.isDueForRenewal(existing.certificate(), now);
-    boolean urgent = !now.isBefore(Authority.renewalDeadline(existing.certificate()));
+            && !ManagedCa.isDueForRenewal(existing.certificate(), now);
+    boolean urgent = !now.isBefore(ManagedCa.renewalDeadline(existing.certificate()));
     return fresh || (!signer.isTrustEstablished(trustDelay, now) && !urgent);
   }
 
@@ -280,7 +283,7 @@ public final class Certificates {
         .map(_ -> view.secrets().get(plane.mountedSecret(view.names())))
         .flatMap(SecretView::keyedCertificate)
         .filter(
-            presented -> !view.now().isBefore(Authority.renewalDeadline(presented.certificate())))
+            presented -> !view.now().isBefore(ManagedCa.renewalDeadline(presented.certificate())))
         .isPresent();
   }
 
@@ -319,7 +322,7 @@ public final class Certificates {
             !view.now()
                 .isBefore(
                     paused
-                        ? Authority.renewalDeadline(certificate)
+                        ? ManagedCa.renewalDeadline(certificate)
                         : certificate.getNotAfter().toInstant()))
         .map(certificate -> certificate.getNotAfter().toInstant())
         .min(Comparator.naturalOrder());

@@ -83,7 +83,8 @@ public final class ProvidedCertificates {
   private static Optional<Problem> clientCaProblem(ClusterView view) {
     return clientCaSecretName(view)
         .flatMap(name ->
-            checkSecret(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::checkCaPresent));
+            checkSecret(
+                view, "spec.tls.clientCASecretName", name, ProvidedCertificates::checkCaPresent));
   }
 
   /// Why cert-manager's Certificate is not ready, if it is not. Until it is ready, its Secret may

@@ -110,6 +110,6 @@ record Rollover(
   }
 
   private Instant renewalDeadline() {
-    return Authority.renewalDeadline(presented.keyedCertificate().orElseThrow().certificate());
+    return ManagedCa.renewalDeadline(presented.keyedCertificate().orElseThrow().certificate());
   }
 }

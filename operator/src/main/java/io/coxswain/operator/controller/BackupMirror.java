@@ -40,8 +40,8 @@ final class BackupMirror {
     Backups.agent(view)
         .filter(agent -> agent.report().isPresent())
         .flatMap(agent -> agent.pod().address())
-        .ifPresent(
-            address -> changes.request().forEach(uid -> kubernetes.sendAuxiliaryRequest(view, address, uid)));
+        .ifPresent(address ->
+            changes.request().forEach(uid -> kubernetes.sendAuxiliaryRequest(view, address, uid)));
     changes
         .create()
         .forEach((name, id) ->

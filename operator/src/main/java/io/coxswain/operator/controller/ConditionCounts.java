@@ -31,7 +31,8 @@ final class ConditionCounts {
 
   private ConditionCounts() {}
 
-  static void registerGauges(OperatorMetrics metrics, Supplier<Stream<UntypedStoreCluster>> clusters) {
+  static void registerGauges(
+      OperatorMetrics metrics, Supplier<Stream<UntypedStoreCluster>> clusters) {
     for (String condition : CONDITIONS) {
       for (String status : STATUSES) {
         metrics.gauge(
@@ -45,7 +46,8 @@ final class ConditionCounts {
         .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
         .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
         .filter(cluster ->
-            !(type.equals(REPLICATION) || type.equals(TAKEOVER)) || hasSpecField(cluster, "standby"))
+            !(type.equals(REPLICATION) || type.equals(TAKEOVER))
+                || hasSpecField(cluster, "standby"))
         .filter(cluster -> !type.equals(SITES) || hasSpecField(cluster, "site"))
         .count();
   }

@@ -32,7 +32,7 @@ public final class DryRun {
       PlanSettings settings) {
     try (NodeWatch nodes = new NodeWatch(client, () -> 0);
         StoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.PORT_FORWARD)) {
-      if (Rights.mayWatch(client, new Rights.Kind("", "nodes"), "")) {
+      if (RbacPermissions.mayWatch(client, new RbacPermissions.Kind("", "nodes"), "")) {
         nodes.start().toCompletableFuture().join();
       }
       KubernetesObserver observer =

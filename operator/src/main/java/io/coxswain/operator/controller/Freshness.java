@@ -33,11 +33,13 @@ final class Freshness {
 
   /// @param status the status that the reconcile produced
   static Duration cacheTtl(ClusterView view, Decision decision, StoreClusterStatus status) {
-    if (decision instanceof Decision.Act || Sites.currentTurn(view).isPresent() || !isSettled(view)) {
+    if (decision instanceof Decision.Act
+        || Sites.currentTurn(view).isPresent()
+        || !isSettled(view)) {
       return Duration.ZERO;
     }
     Duration idleTtl = view.sources().secrets().isEmpty() ? IDLE_TTL : EXTERNAL_CERTIFICATES_TTL;
-    return decision instanceof Decision.Rest && isReady(status) ? idleTtl : WAITING_TTL;
+    return decision instanceof Decision.Converged && isReady(status) ? idleTtl : WAITING_TTL;
   }
 
   /// Whether no unwatched change is expected. Such changes are Events that explain a missing pod,

@@ -22,7 +22,7 @@ import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.ContainerMark;
+import io.coxswain.operator.view.ContainerFingerprint;
 import io.coxswain.operator.view.Fingerprint;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.PodView;
@@ -91,13 +91,13 @@ final class KubernetesWriter implements ClusterWriter {
   private final ReadLimiter limiter = new ReadLimiter(CONCURRENT_APPLIES_MAX);
   private final KubernetesClient client;
   private final VolumeWriter volumes;
-  private final HelperAdmission admission;
-  private final OlderDefinition unknownFields = new OlderDefinition();
+  private final AuxiliaryPodAdmission admission;
+  private final UnknownStatusFields unknownFields = new UnknownStatusFields();
 
   KubernetesWriter(KubernetesClient client) {
     this.client = client;
     this.volumes = new VolumeWriter(client);
-    this.admission = new HelperAdmission(client);
+    this.admission = new AuxiliaryPodAdmission(client);
   }
 
   /// Applies the desired objects, except the StatefulSet. Applying an unchanged object does not
@@ -233,7 +233,7 @@ final class KubernetesWriter implements ClusterWriter {
         Optional.ofNullable(written.getSpec())
             .flatMap(spec -> Optional.ofNullable(spec.getTemplate().getMetadata()))
             .map(metadata -> metadata.getAnnotations().get(ClusterNames.CONTAINER_ANNOTATION));
-    Optional<String> present = ContainerMark.current(written);
+    Optional<String> present = ContainerFingerprint.current(written);
     if (given.isPresent() && present.isPresent() && !given.equals(present)) {
       ObjectMeta metadata = written.getMetadata();
       patchStatefulSet(

@@ -1,7 +1,7 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.operator.storeclient.Endpoint;
-import io.coxswain.operator.storeclient.Lead;
+import io.coxswain.operator.storeclient.LeaderAndTerm;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.StoreAccess;
@@ -36,11 +36,11 @@ final class LeaderWatcher {
   private final Members members;
   private final Listener listener;
   private final LongSupplier upMillis;
-  private final Map<ClusterNames, Patient> clusters = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, ClusterLeaderWatches> clusters = new ConcurrentHashMap<>();
 
   /// See [io.coxswain.operator.storeclient.StoreAdmin#watchLeader].
   interface Members {
-    Runnable watchLeader(Endpoint member, Consumer<Lead> onLeader, Runnable onDisconnect);
+    Runnable watchLeader(Endpoint member, Consumer<LeaderAndTerm> onLeader, Runnable onDisconnect);
   }
 
   /// Receives the watcher's notifications.
@@ -79,13 +79,14 @@ final class LeaderWatcher {
   void watch(ClusterView view) {
     StoreAccess access = view.access();
     clusters
-        .computeIfAbsent(view.names(), Patient::new)
+        .computeIfAbsent(view.names(), ClusterLeaderWatches::new)
         .update(
             view.pods().values().stream()
                 .flatMap(pod -> access.endpoint(pod).stream())
                 .collect(Collectors.toSet()),
             view.leader()
-                .map(found -> new Lead(found.report().raft().term(), found.report().memberId())));
+                .map(found ->
+                    new LeaderAndTerm(found.report().raft().term(), found.report().memberId())));
   }
 
   void forget(ClusterNames names) {
@@ -105,19 +106,19 @@ final class LeaderWatcher {
   }
 
   /// The watches of one cluster.
-  private final class Patient {
+  private final class ClusterLeaderWatches {
     private final ClusterNames names;
-    private final Map<Endpoint, Pulse> watches = new HashMap<>();
-    private volatile Optional<Lead> reconciledLeader = Optional.empty();
+    private final Map<Endpoint, MemberLeaderWatch> watches = new HashMap<>();
+    private volatile Optional<LeaderAndTerm> reconciledLeader = Optional.empty();
     private volatile long watchedMillis;
 
-    Patient(ClusterNames names) {
+    ClusterLeaderWatches(ClusterNames names) {
       this.names = names;
     }
 
     /// @param endpoints the members' current endpoints
     /// @param lead the leader and term that the last reconcile observed
-    synchronized void update(Set<Endpoint> endpoints, Optional<Lead> lead) {
+    synchronized void update(Set<Endpoint> endpoints, Optional<LeaderAndTerm> lead) {
       reconciledLeader = lead;
       watchedMillis = upMillis.getAsLong();
       watches
@@ -129,7 +130,8 @@ final class LeaderWatcher {
             }
             return gone;
           });
-      endpoints.forEach(member -> watches.computeIfAbsent(member, _ -> new Pulse(this)));
+      endpoints.forEach(
+          member -> watches.computeIfAbsent(member, _ -> new MemberLeaderWatch(this)));
     }
 
     synchronized void reconnect() {
@@ -138,14 +140,14 @@ final class LeaderWatcher {
   }
 
   /// The watch on one member.
-  private final class Pulse {
-    private final Patient cluster;
+  private final class MemberLeaderWatch {
+    private final ClusterLeaderWatches cluster;
     private boolean opened;
     private boolean wasLost;
-    private Optional<Lead> lastReported = Optional.empty();
+    private Optional<LeaderAndTerm> lastReported = Optional.empty();
     private Runnable stop = () -> {};
 
-    Pulse(Patient cluster) {
+    MemberLeaderWatch(ClusterLeaderWatches cluster) {
       this.cluster = cluster;
     }
 
@@ -160,14 +162,14 @@ final class LeaderWatcher {
       stop.run();
     }
 
-    private void onLeader(Lead lead) {
+    private void onLeader(LeaderAndTerm lead) {
       if (updateLeader(lead)) {
         listener.triggerReconcile(cluster.names);
       }
     }
 
-    private synchronized boolean updateLeader(Lead lead) {
-      Optional<Lead> now = Optional.of(lead);
+    private synchronized boolean updateLeader(LeaderAndTerm lead) {
+      Optional<LeaderAndTerm> now = Optional.of(lead);
       boolean changed =
           wasLost || (!now.equals(lastReported) && !now.equals(cluster.reconciledLeader));
       wasLost = false;

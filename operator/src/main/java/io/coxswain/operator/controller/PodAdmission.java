@@ -50,7 +50,9 @@ final class PodAdmission {
       return Optional.empty();
     } catch (KubernetesClientException failure) {
       // The usual result is 409, because the name is checked after admission.
-      return isDefiniteRejection(failure) ? Optional.of(ApiErrors.describe(failure)) : Optional.empty();
+      return isDefiniteRejection(failure)
+          ? Optional.of(ApiErrors.describe(failure))
+          : Optional.empty();
     }
   }
 

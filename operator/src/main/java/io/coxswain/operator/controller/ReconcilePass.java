@@ -64,14 +64,15 @@ final class ReconcilePass {
   private final EventWriter events;
   private final OperatorMetrics metrics;
   private final MemoryStore memories = new MemoryStore();
-  private final Map<ClusterNames, Trouble> failureStreaks = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, ReconcileFailureStreak> failureStreaks =
+      new ConcurrentHashMap<>();
 
   /// A streak of failed reconciles.
   ///
   /// @param sinceMillis when the first of them started
-  private record Trouble(int failures, long sinceMillis) {
-    Trouble incremented() {
-      return new Trouble(failures + 1, sinceMillis);
+  private record ReconcileFailureStreak(int failures, long sinceMillis) {
+    ReconcileFailureStreak incremented() {
+      return new ReconcileFailureStreak(failures + 1, sinceMillis);
     }
 
     boolean isPersistent(long nowMillis) {
@@ -117,7 +118,7 @@ final class ReconcilePass {
     } catch (RuntimeException failure) {
       invalidateCache(names);
       if (failureStreaks
-          .merge(names, new Trouble(1, began), (before, _) -> before.incremented())
+          .merge(names, new ReconcileFailureStreak(1, began), (before, _) -> before.incremented())
           .isPersistent(observer.upMillis())) {
         report(names, failure);
       }
@@ -189,7 +190,7 @@ final class ReconcilePass {
     observer.setCacheTtl(
         names, unchanged ? Freshness.cacheTtl(view, decision, status) : Duration.ZERO);
     // Requeue early, because a newly created StoreBackup has no status yet.
-    boolean soon = recorded && decision instanceof Decision.Rest;
+    boolean soon = recorded && decision instanceof Decision.Converged;
     return Optional.of(
         new Result(
             view, soon ? REQUEUE_AFTER_REFUSAL : requeueAfter(view, decision, outcome, status)));
@@ -225,10 +226,10 @@ final class ReconcilePass {
   private void writeStatus(ClusterView view, Decision decision, StoreClusterStatus status) {
     Optional<UntypedStoreCluster> written = statusWriter.write(view, status);
     written.ifPresent(now -> observer.onStatusWritten(view.names(), now));
-    written.ifPresent(
-        _ -> TimingEvents.emit(events, eventSubject(view), view.status().timing(), status.timing()));
-    written.ifPresent(
-        _ -> RoleEvents.emit(events, eventSubject(view), view.status().standby(), status.standby()));
+    written.ifPresent(_ ->
+        TimingEvents.emit(events, eventSubject(view), view.status().timing(), status.timing()));
+    written.ifPresent(_ ->
+        RoleEvents.emit(events, eventSubject(view), view.status().standby(), status.standby()));
     if (written.isPresent() && !view.specProblems().isEmpty()) {
       LOG.atWarn().addKeyValue("reason", decision.text()).log("the StoreCluster spec is invalid");
     }
@@ -250,7 +251,7 @@ final class ReconcilePass {
         }
         yield runner.run(view, step);
       }
-      case Decision.Wait _, Decision.Blocked _, Decision.Rest _ -> new Outcome.Idle();
+      case Decision.Wait _, Decision.Blocked _, Decision.Converged _ -> new Outcome.Idle();
     };
   }
 
@@ -296,9 +297,9 @@ final class ReconcilePass {
         switch (decision) {
           case Decision.Act _ -> REQUEUE_AFTER_STEP;
           case Decision.Wait(Reason _, String _, Duration recheck) -> recheck;
-          case Decision.Rest _ when Freshness.isReady(status) ->
+          case Decision.Converged _ when Freshness.isReady(status) ->
               PollInterval.forClusterCount(memories.size(), ThreadLocalRandom.current());
-          case Decision.Blocked _, Decision.Rest _ -> PollInterval.USUAL;
+          case Decision.Blocked _, Decision.Converged _ -> PollInterval.USUAL;
         };
     boolean leaderless = view.statefulSet().isPresent() && view.confirmedLeader().isEmpty();
     return leaderless && next.compareTo(REQUEUE_WITHOUT_LEADER) > 0 ? REQUEUE_WITHOUT_LEADER : next;

@@ -82,10 +82,11 @@ final class RequestFeed<R extends HasMetadata, V> implements AutoCloseable {
   }
 
   private boolean mayWatch() {
-    Rights.Kind kind =
-        new Rights.Kind(HasMetadata.getGroup(source.type()), HasMetadata.getPlural(source.type()));
+    RbacPermissions.Kind kind =
+        new RbacPermissions.Kind(
+            HasMetadata.getGroup(source.type()), HasMetadata.getPlural(source.type()));
     try {
-      return Rights.mayWatch(client, kind, source.namespace().orElse(""));
+      return RbacPermissions.mayWatch(client, kind, source.namespace().orElse(""));
     } catch (KubernetesClientException failure) {
       LOG.debug("cannot check the permission to watch requests", failure);
       return false;

@@ -19,7 +19,7 @@ final class StatusWriter {
   private static final int ASSESSMENT_WRITES_PER_HOUR_MAX = 4;
 
   private final ClusterWriter kubernetes;
-  private final Map<ClusterNames, Ledger> limiters = new ConcurrentHashMap<>();
+  private final Map<ClusterNames, StatusRateLimiter> limiters = new ConcurrentHashMap<>();
 
   StatusWriter(ClusterWriter kubernetes) {
     this.kubernetes = kubernetes;
@@ -29,7 +29,8 @@ final class StatusWriter {
   ///
   /// @return the updated StoreCluster; empty if nothing was written
   Optional<UntypedStoreCluster> write(ClusterView view, StoreClusterStatus status) {
-    Ledger limiter = limiters.computeIfAbsent(view.names(), _ -> new Ledger());
+    StatusRateLimiter limiter =
+        limiters.computeIfAbsent(view.names(), _ -> new StatusRateLimiter());
     // A field that an outdated CRD drops would otherwise be a change at every reconcile.
     StoreClusterStatus stored = kubernetes.asStored(view.names(), status);
     boolean shouldWrite =
@@ -43,7 +44,7 @@ final class StatusWriter {
 
   /// The rate limiter for one cluster. It needs no lock, because reconciles of one cluster never
   /// overlap.
-  static final class Ledger {
+  static final class StatusRateLimiter {
     private long writtenMillis = -NUMBERS_EVERY_MILLIS;
     private final Deque<Long> assessmentWrites = new ArrayDeque<>();
 

@@ -4,16 +4,16 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.membership.ClientDrain;
 import io.coxswain.operator.decision.Step;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.TaskStatuses;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.StoreAdmin;
@@ -57,7 +57,7 @@ final class StepRunner {
 
   private Outcome dispatch(ClusterView view, Step step) {
     return switch (step) {
-      case Step.LatchBirth(var genesis, VersionStatus version) ->
+      case Step.RecordInitialMembers(var genesis, VersionStatus version) ->
           new Outcome.Latched(genesis, version);
       // These steps take effect through the status write at the end of the reconcile.
       case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
@@ -67,11 +67,11 @@ final class StepRunner {
           runWrite(
               () -> kubernetes.createObject(AuxiliaryObjects.restorePod(view, restore, source)));
       case Step.DeleteRestorePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
-      case Step.OrderSwitch(String address, String request) ->
+      case Step.RequestSwitchover(String address, String request) ->
           kubernetes.sendAuxiliaryRequest(view, address, request)
               ? new Outcome.Done()
               : new Outcome.NotDone("its pod did not respond");
-      case Step.BeginTask(TaskAnswer answer) ->
+      case Step.BeginTask(TaskStatusUpdate answer) ->
           runWrite(
               () -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
       case Step.RecordTasks record ->
@@ -108,12 +108,16 @@ final class StepRunner {
           changeMembership(view, index, new MembershipChange.ChangePeerUrl(id, url));
       case Step.MoveLeader(String _, var to) ->
           callLeader(
-              view, leader -> adminClient(view).transferLeadership(leader, to), _ -> new Outcome.Done());
+              view,
+              leader -> adminClient(view).transferLeadership(leader, to),
+              _ -> new Outcome.Done());
       case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
       case Step.SetTiming set -> setTiming(view, set);
       case Step.SetTimingPolicy(var policy) ->
           callLeader(
-              view, leader -> adminClient(view).setTimingPolicy(leader, policy), _ -> new Outcome.Done());
+              view,
+              leader -> adminClient(view).setTimingPolicy(leader, policy),
+              _ -> new Outcome.Done());
       case Step.ChangeUsers(var task) -> changeUsers(view, task);
       case Step.ChangeLimits(var change) ->
           callMember(
@@ -147,11 +151,11 @@ final class StepRunner {
       case Step.AdoptVolume _ -> Optional.of(Reason.VOLUME_ADOPTED);
       case Step.StartRestore _ -> Optional.of(Reason.RESTORING);
       case Step.ChangeUsers(var task) when task.forgets() -> Optional.of(Reason.USER_DELETED);
-      case Step.LatchBirth _,
+      case Step.RecordInitialMembers _,
           Step.SetRestore _,
           Step.CreateFirstVolume _,
           Step.DeleteRestorePod _,
-          Step.OrderSwitch _,
+          Step.RequestSwitchover _,
           Step.BeginOperation _,
           Step.BeginTask _,
           Step.RecordTasks _,
@@ -200,7 +204,9 @@ final class StepRunner {
 
   private Outcome changeMembership(ClusterView view, long expectedIndex, MembershipChange change) {
     return callLeader(
-        view, leader -> adminClient(view).change(leader, expectedIndex, change), _ -> new Outcome.Done());
+        view,
+        leader -> adminClient(view).change(leader, expectedIndex, change),
+        _ -> new Outcome.Done());
   }
 
   /// Applies the changes in order, and stops at the first refusal. The next reconcile plans the
@@ -229,10 +235,10 @@ final class StepRunner {
     return callLeader(
         view,
         leader -> {
-          Answer<Long> answer = adminClient(view).updateSites(leader, changed);
-          return answer instanceof Answer.Refused<Long> refused
-                  && refused.refusal() == Answer.Refusal.STALE
-              ? new Answer.Answered<>(changed.version())
+          MemberCallResult<Long> answer = adminClient(view).updateSites(leader, changed);
+          return answer instanceof MemberCallResult.Refused<Long> refused
+                  && refused.refusal() == MemberCallResult.Refusal.STALE
+              ? new MemberCallResult.Answered<>(changed.version())
               : answer;
         },
         _ -> new Outcome.Done());
@@ -265,7 +271,9 @@ final class StepRunner {
   }
 
   private static <T> Outcome callLeader(
-      ClusterView view, Function<Endpoint, Answer<T>> call, Function<T, Outcome> outcome) {
+      ClusterView view,
+      Function<Endpoint, MemberCallResult<T>> call,
+      Function<T, Outcome> outcome) {
     return view.confirmedLeader()
         .flatMap(_ -> view.sites().remoteLeader())
         .map(leader -> outcomeOf(call.apply(leader), outcome))
@@ -276,7 +284,7 @@ final class StepRunner {
   private static <T> Outcome callMember(
       ClusterView view,
       Optional<String> pod,
-      Function<Endpoint, Answer<T>> call,
+      Function<Endpoint, MemberCallResult<T>> call,
       Function<T, Outcome> outcome) {
     Optional<Endpoint> member =
         pod.flatMap(name -> Optional.ofNullable(view.pods().get(name)))
@@ -287,17 +295,17 @@ final class StepRunner {
     return outcomeOf(call.apply(member.get()), outcome);
   }
 
-  private static <T> Outcome outcomeOf(Answer<T> answer, Function<T, Outcome> outcome) {
+  private static <T> Outcome outcomeOf(MemberCallResult<T> answer, Function<T, Outcome> outcome) {
     return switch (answer) {
-      case Answer.Answered<T>(T value) -> outcome.apply(value);
-      case Answer.Refused<T>(var _, String why) ->
+      case MemberCallResult.Answered<T>(T value) -> outcome.apply(value);
+      case MemberCallResult.Refused<T>(var _, String why) ->
           new Outcome.NotDone("the member rejected the request: " + why);
-      case Answer.Unreachable<T>(String why) ->
+      case MemberCallResult.Unreachable<T>(String why) ->
           new Outcome.NotDone(
               "the member did not respond ("
                   + why
                   + "), so the change may or may not have been applied");
-      case Answer.NotAsked<T>(String why) -> new Outcome.NotDone(why);
+      case MemberCallResult.NotAsked<T>(String why) -> new Outcome.NotDone(why);
     };
   }
 

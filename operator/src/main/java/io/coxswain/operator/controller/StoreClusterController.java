@@ -126,7 +126,9 @@ public final class StoreClusterController implements AutoCloseable {
   private boolean mayWatchVolumes(Set<String> namespaces) {
     try {
       return (namespaces.isEmpty() ? Set.of("") : namespaces)
-          .stream().allMatch(namespace -> Rights.mayWatch(client, Rights.VOLUMES, namespace));
+          .stream()
+              .allMatch(namespace ->
+                  RbacPermissions.mayWatch(client, RbacPermissions.VOLUMES, namespace));
     } catch (KubernetesClientException failure) {
       LOG.debug("cannot check the permission to watch PVCs", failure);
       return false;
@@ -136,7 +138,7 @@ public final class StoreClusterController implements AutoCloseable {
   /// Starts the node informer if RBAC allows it, and otherwise checks again later.
   private void watchNodes() {
     try {
-      if (Rights.mayWatch(client, new Rights.Kind("", "nodes"), "")) {
+      if (RbacPermissions.mayWatch(client, new RbacPermissions.Kind("", "nodes"), "")) {
         var _ = nodes.start();
         return;
       }

@@ -2,7 +2,7 @@ package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.observe.KubernetesObserver;
 import io.coxswain.operator.schema.StoreBackupReader;
 import io.coxswain.operator.schema.StoreTaskReader;
@@ -175,7 +175,7 @@ final class StoreTaskWatch implements AutoCloseable {
                     .formatted(names.name(), names.namespace()))
             .orElseGet(() -> String.join("; ", task.problems()));
     Phase phase = task.status().begun() == null ? Phase.REJECTED : Phase.FAILED;
-    writer.write(new TaskAnswer(task, phase, task.status().begun(), why), clock.instant());
+    writer.write(new TaskStatusUpdate(task, phase, task.status().begun(), why), clock.instant());
   }
 
   /// Accepts no further check, and waits for the accepted ones.

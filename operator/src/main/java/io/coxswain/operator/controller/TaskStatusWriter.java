@@ -1,7 +1,7 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.status.TaskStatuses;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -24,7 +24,7 @@ final class TaskStatusWriter {
   }
 
   /// Writes a task's status if it has changed.
-  void write(TaskAnswer answer, Instant now) {
+  void write(TaskStatusUpdate answer, Instant now) {
     StoreTaskStatus status = TaskStatuses.of(answer, now);
     if (status.equals(answer.task().status())) {
       return;

@@ -15,7 +15,7 @@ public sealed interface Decision {
   record Blocked(Reason reason, String message) implements Decision {}
 
   /// The cluster matches its spec.
-  record Rest(String message) implements Decision {}
+  record Converged(String message) implements Decision {}
 
   /// The reason for conditions and events.
   default Reason conditionReason() {
@@ -23,7 +23,7 @@ public sealed interface Decision {
       case Act(Step _, Reason reason, String _) -> reason;
       case Wait(Reason reason, String _, Duration _) -> reason;
       case Blocked(Reason reason, String _) -> reason;
-      case Rest _ -> Reason.RECONCILED;
+      case Converged _ -> Reason.RECONCILED;
     };
   }
 
@@ -33,7 +33,7 @@ public sealed interface Decision {
       case Act(Step _, Reason _, String message) -> message;
       case Wait(Reason _, String message, Duration _) -> message;
       case Blocked(Reason _, String message) -> message;
-      case Rest(String message) -> message;
+      case Converged(String message) -> message;
     };
   }
 }

@@ -72,7 +72,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
               && kind.equals("ConfigMap")
               && (hasUnstartedMember(situation)
                   || Restores.restoreAwaitingActivation(situation.view()).isPresent());
-      case Step.LatchBirth _,
+      case Step.RecordInitialMembers _,
           Step.BeginRecovery _,
           Step.BeginTask _,
           Step.RecordTasks _,
@@ -80,7 +80,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
           Step.SetRestore _,
           Step.CreateFirstVolume _,
           Step.DeleteRestorePod _,
-          Step.OrderSwitch _,
+          Step.RequestSwitchover _,
           Step.ChangeUsers _,
           Step.ChangeLimits _,
           Step.UpdateSites _,

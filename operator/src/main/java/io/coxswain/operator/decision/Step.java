@@ -22,8 +22,8 @@ import java.util.List;
 /// second operator or a stale view therefore does no harm.
 public sealed interface Step {
   /// Permanently record the initial members and the bootstrap image in the status.
-  record LatchBirth(List<String> genesis, VersionStatus version) implements Step {
-    public LatchBirth {
+  record RecordInitialMembers(List<String> genesis, VersionStatus version) implements Step {
+    public RecordInitialMembers {
       genesis = List.copyOf(genesis);
     }
   }
@@ -35,7 +35,7 @@ public sealed interface Step {
   record BeginRecovery(RecoveryStatus recovery) implements Step {}
 
   /// Record in a StoreTask's status that it is starting, before it has any side effect.
-  record BeginTask(TaskAnswer answer) implements Step {}
+  record BeginTask(TaskStatusUpdate answer) implements Step {}
 
   /// Annotate a PVC with the destructive StoreTasks that have succeeded.
   record RecordTasks(VolumeView volume, List<String> lines) implements Step {}
@@ -54,7 +54,7 @@ public sealed interface Step {
 
   /// Ask the importer or the replicator to switch over, or the replicator to fence the cluster.
   /// Each request is attempted once.
-  record OrderSwitch(String address, String request) implements Step {}
+  record RequestSwitchover(String address, String request) implements Step {}
 
   /// Create the StatefulSet.
   record CreateStatefulSet(int replicas) implements Step {}
@@ -131,7 +131,7 @@ public sealed interface Step {
 
   /// Whether the step's only effect is the status write at the end of the reconcile.
   default boolean isStatusWrite() {
-    return this instanceof LatchBirth
+    return this instanceof RecordInitialMembers
         || this instanceof BeginOperation
         || this instanceof BeginRecovery
         || this instanceof SetVersion
@@ -143,15 +143,15 @@ public sealed interface Step {
   default String key() {
     String object =
         switch (this) {
-          case LatchBirth _, CreateStatefulSet _, CreateFirstVolume _ -> "";
+          case RecordInitialMembers _, CreateStatefulSet _, CreateFirstVolume _ -> "";
           case BeginOperation(OperationStatus operation) -> operation.member();
           case BeginRecovery(RecoveryStatus recovery) -> recovery.survivor();
           case RecordTasks(VolumeView volume, var _) -> volume.name();
-          case BeginTask(TaskAnswer answer) -> answer.task().uid();
+          case BeginTask(TaskStatusUpdate answer) -> answer.task().uid();
           case SetRestore(RestoreStatus restore) -> restore.id();
           case StartRestore(RestoreStatus restore, var _) -> restore.id();
           case DeleteRestorePod(PodView pod) -> pod.name();
-          case OrderSwitch(String _, String request) -> request;
+          case RequestSwitchover(String _, String request) -> request;
           case DeleteStatefulSet _, OrphanPods _, UpdateTemplate _ -> "";
           case ResizeStatefulSet(StatefulSetView _, int replicas) -> "to " + replicas;
           case SetVersion(VersionStatus version) -> version.image();
@@ -179,7 +179,7 @@ public sealed interface Step {
   /// The value of `step` in metrics and logs. A released label must not change.
   default String label() {
     return switch (this) {
-      case LatchBirth _ -> "LatchBirth";
+      case RecordInitialMembers _ -> "LatchBirth";
       case BeginOperation _ -> "BeginOperation";
       case BeginRecovery _ -> "BeginRecovery";
       case BeginTask _ -> "BeginTask";
@@ -188,7 +188,7 @@ public sealed interface Step {
       case CreateFirstVolume _ -> "CreateFirstVolume";
       case StartRestore _ -> "StartRestore";
       case DeleteRestorePod _ -> "DeleteRestorePod";
-      case OrderSwitch _ -> "OrderSwitch";
+      case RequestSwitchover _ -> "OrderSwitch";
       case CreateStatefulSet _ -> "CreateStatefulSet";
       case DeleteStatefulSet _ -> "DeleteStatefulSet";
       case OrphanPods _ -> "OrphanPods";

@@ -1,11 +1,11 @@
 package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.assess.BootstrapSpecFingerprints;
 import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.assess.rollout.Rollout;
 import io.coxswain.operator.assess.volume.Expansions;
-import io.coxswain.operator.assess.volume.OutOfReach;
+import io.coxswain.operator.assess.volume.InaccessibleVolumes;
 import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -98,7 +98,7 @@ public final class VolumeMigration {
     boolean excluded =
         Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
             .flatMap(VolumeView::place)
-            .filter(place -> OutOfReach.isExcludedBySpec(view, place))
+            .filter(place -> InaccessibleVolumes.isExcludedBySpec(view, place))
             .isPresent();
     return excluded
         && Rollout.of(view).outdated().stream().anyMatch(found -> found.name().equals(pod));
@@ -119,7 +119,7 @@ public final class VolumeMigration {
 
   /// Whether the storage fingerprint of a PVC or StatefulSet matches the current spec.
   public static boolean isFromCurrentSpec(ClusterView view, Optional<String> madeFrom) {
-    return madeFrom.equals(Optional.of(MadeFrom.storageFingerprint(view.spec())));
+    return madeFrom.equals(Optional.of(BootstrapSpecFingerprints.storageFingerprint(view.spec())));
   }
 
   /// Whether the StatefulSet's PVC template would create volumes that do not match the spec.

@@ -39,7 +39,9 @@ final class AuxiliaryPodViews {
         success
             .map(AuxiliaryPodViews::describeTermination)
             .or(() ->
-                phase.equals("Failed") ? Optional.of(describeEviction(pod, status)) : Optional.empty())
+                phase.equals("Failed")
+                    ? Optional.of(describeEviction(pod, status))
+                    : Optional.empty())
             .or(() ->
                 PodBlockers.of(List.of(pod), Map.of(), List.of(), now).values().stream()
                     .findFirst())
@@ -47,7 +49,12 @@ final class AuxiliaryPodViews {
             .or(() -> phase.equals("Pending") ? failedMount.get() : Optional.empty())
             .orElse("");
     return new AuxiliaryPodView(
-        kind, Views.of(pod), phase, message, timeSinceLastChange(pod, status, now), Optional.empty());
+        kind,
+        Views.of(pod),
+        phase,
+        message,
+        timeSinceLastChange(pod, status, now),
+        Optional.empty());
   }
 
   private static String describeEviction(Pod pod, PodStatus status) {

@@ -76,7 +76,8 @@ final class AuxiliaryReader {
       Stream.of(AuxiliaryPod.values())
           .filter(kind ->
               kind.label().equals(pod.getMetadata().getLabels().get(AuxiliaryPod.KIND_LABEL)))
-          .forEach(kind -> pods.add(AuxiliaryPodViews.of(kind, pod, now, () -> readFailedMountMessage(pod))));
+          .forEach(kind ->
+              pods.add(AuxiliaryPodViews.of(kind, pod, now, () -> readFailedMountMessage(pod))));
     }
     if (!usesBackupAgent(cluster)
         && !usesImporter(cluster)

@@ -39,7 +39,7 @@ public final class KubernetesObserver extends Observer {
   private final AuxiliaryReader auxiliaryReader;
   private final SpecFieldsReader specFields;
   private final NodeWatch nodeWatch;
-  private final Words formats;
+  private final ObjectFormats formats;
   private final Clock clock;
 
   /// The invalid status fields that were last logged, by cluster.
@@ -49,14 +49,14 @@ public final class KubernetesObserver extends Observer {
   ///
   /// @param hashAnnotation the annotation that holds the hash of the last applied content
   /// @param genesis parses a genesis ConfigMap
-  public record Words(String hashAnnotation, Function<ConfigMap, GenesisView> genesis) {}
+  public record ObjectFormats(String hashAnnotation, Function<ConfigMap, GenesisView> genesis) {}
 
   /// @param upMillis a monotonic clock, in milliseconds
   public KubernetesObserver(
       KubernetesClient client,
       NodeWatch nodeWatch,
       MemberPoll members,
-      Words formats,
+      ObjectFormats formats,
       Clock clock,
       LongSupplier upMillis,
       Platform platform) {
@@ -82,7 +82,7 @@ public final class KubernetesObserver extends Observer {
                 parseCluster(names, cluster),
                 ownedObjects(
                     names,
-                    KubernetesReader.Belongings.NOT_READ,
+                    KubernetesReader.FetchedObjects.NOT_READ,
                     AuxiliaryView.NONE,
                     SpecFields.NONE)));
   }
@@ -99,7 +99,7 @@ public final class KubernetesObserver extends Observer {
 
   private RecentReads.Found read(ClusterNames names, UntypedStoreCluster untyped) {
     StoreClusterView cluster = parseCluster(names, untyped);
-    KubernetesReader.Belongings read =
+    KubernetesReader.FetchedObjects read =
         kubernetes.readOwnedObjects(names, cluster, wantsTls(untyped));
     return new RecentReads.Found(
         cluster,
@@ -155,7 +155,7 @@ public final class KubernetesObserver extends Observer {
 
   private OwnedObjects ownedObjects(
       ClusterNames names,
-      KubernetesReader.Belongings read,
+      KubernetesReader.FetchedObjects read,
       AuxiliaryView auxiliary,
       SpecFields fields) {
     SortedMap<String, PodView> pods = new TreeMap<>();

@@ -86,7 +86,7 @@ final class KubernetesReader {
   ///     error
   /// @param failedCreateEvents the Events of pods that could not be created
   /// @param tasks the unfinished StoreTasks; empty if they could not be listed
-  record Belongings(
+  record FetchedObjects(
       Optional<StatefulSet> statefulSet,
       Optional<ConfigMap> genesis,
       List<HasMetadata> others,
@@ -96,8 +96,8 @@ final class KubernetesReader {
       List<PersistentVolumeClaim> volumes,
       List<Event> failedCreateEvents,
       Optional<List<TaskView>> tasks) {
-    static final Belongings NOT_READ =
-        new Belongings(
+    static final FetchedObjects NOT_READ =
+        new FetchedObjects(
             Optional.empty(),
             Optional.empty(),
             List.of(),
@@ -111,8 +111,8 @@ final class KubernetesReader {
     /// Drops the optional objects that the spec does not request. The operator may lack permission
     /// to read them, and an object of that name may have another owner. Objects that this
     /// StoreCluster owns are kept, so that they get deleted.
-    Belongings withoutUnrequested(Set<ObjectView.Key> unwanted, String uid) {
-      return new Belongings(
+    FetchedObjects withoutUnrequested(Set<ObjectView.Key> unwanted, String uid) {
+      return new FetchedObjects(
           statefulSet,
           genesis,
           others.stream()
@@ -140,14 +140,16 @@ final class KubernetesReader {
   ///
   /// @param withSecrets whether the spec enables TLS. A cluster that never used TLS needs no
   ///     permission to read Secrets.
-  Belongings readOwnedObjects(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
+  FetchedObjects readOwnedObjects(
+      ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
     return limiter
         .withPermit(() -> read(names, cluster, withSecrets))
         .withoutUnrequested(unrequestedObjectKeys(names, spec), cluster.uid());
   }
 
-  private static Set<ObjectView.Key> unrequestedObjectKeys(ClusterNames names, StoreClusterSpec spec) {
+  private static Set<ObjectView.Key> unrequestedObjectKeys(
+      ClusterNames names, StoreClusterSpec spec) {
     Set<ObjectView.Key> unwanted = new HashSet<>();
     if (!spec.wantedNetworkPolicy().wanted()) {
       unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.networkPolicy()));
@@ -161,7 +163,7 @@ final class KubernetesReader {
     return unwanted;
   }
 
-  private Belongings read(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
+  private FetchedObjects read(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
     CompletableFuture<Optional<StatefulSet>> statefulSet = readAsync(() -> statefulSet(names));
     CompletableFuture<Optional<ConfigMap>> genesis =
@@ -178,7 +180,8 @@ final class KubernetesReader {
       Stream<String> ofUsers =
           spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
       others.addAll(
-          readAsync(secretReads(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
+          readAsync(
+              secretReads(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
       others.addAll(readAsync(certificateReads(names), unreadable));
     }
     others.addAll(readAsync(auxiliaryObjectReads(names, cluster), unreadable));
@@ -187,12 +190,13 @@ final class KubernetesReader {
     List<HasMetadata> sources =
         awaitExisting(
             readAsync(
-                secretReads(names, CertificateSources.secretNames(names, spec).stream()), unreadable));
+                secretReads(names, CertificateSources.secretNames(names, spec).stream()),
+                unreadable));
     boolean podsMissing =
         await(statefulSet)
             .filter(set -> set.getSpec().getReplicas() > await(pods).size())
             .isPresent();
-    return new Belongings(
+    return new FetchedObjects(
         await(statefulSet),
         await(genesis),
         readOthers,
@@ -362,7 +366,8 @@ final class KubernetesReader {
     return reads;
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificateReads(ClusterNames names) {
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificateReads(
+      ClusterNames names) {
     return Stream.of(Plane.values())
         .map(plane -> plane.issuedName(names))
         .collect(

@@ -1,9 +1,9 @@
 package io.coxswain.operator.observe;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.storeclient.Tenant;
@@ -55,7 +55,7 @@ public final class MemberPoll {
   /// @param clusterId the expected cluster ID, whose leader is preferred. After a quorum recovery,
   ///     old members may return and elect their own leader.
   /// @param auth the cached users and roles
-  record Known(Optional<String> clusterId, Optional<ClusterMemory.SeenAuth> auth) {
+  record Known(Optional<String> clusterId, Optional<ClusterMemory.CachedAuth> auth) {
     static Known of(UserAnnotations annotations, StoreClusterStatus status, ClusterMemory memory) {
       return new Known(
           annotations.acceptedClusterId().or(() -> Optional.ofNullable(status.clusterId())),
@@ -76,21 +76,21 @@ public final class MemberPoll {
   /// seconds, even if the old one hangs.
   ///
   /// @param electionMillis the election timeout from the status, which scales the deadlines
-  SortedMap<String, Answer<MemberReport>> poll(
+  SortedMap<String, MemberCallResult<MemberReport>> poll(
       Collection<PodView> pods, StoreAccess access, long electionMillis) {
     StoreAdmin timed = store.forElectionTimeout(electionMillis);
-    Map<String, Answer<MemberReport>> answers = new ConcurrentHashMap<>();
+    Map<String, MemberCallResult<MemberReport>> answers = new ConcurrentHashMap<>();
     CompletableFuture<@Nullable Void> leaderAnswered = new CompletableFuture<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
     for (PodView pod : pods) {
       Optional<Endpoint> endpoint = endpoint(access, pod);
       if (endpoint.isEmpty()) {
-        answers.put(pod.name(), new Answer.NotAsked<>("its pod is not running"));
+        answers.put(pod.name(), new MemberCallResult.NotAsked<>("its pod is not running"));
       } else {
         calls.add(
             CompletableFuture.runAsync(
                 () -> {
-                  Answer<MemberReport> answer = timed.describe(endpoint.get());
+                  MemberCallResult<MemberReport> answer = timed.describe(endpoint.get());
                   answers.put(pod.name(), answer);
                   if (answer.response().filter(report -> report.raft().leading()).isPresent()) {
                     leaderAnswered.complete(null);
@@ -108,25 +108,27 @@ public final class MemberPoll {
                   timed.deadlines().followerGrace().toMillis(), TimeUnit.MILLISECONDS, executor));
       CompletableFuture.anyOf(all, gracePeriod).join();
     }
-    SortedMap<String, Answer<MemberReport>> known = new TreeMap<>(answers);
+    SortedMap<String, MemberCallResult<MemberReport>> known = new TreeMap<>(answers);
     pods.forEach(pod ->
         known.putIfAbsent(
             pod.name(),
-            new Answer.Unreachable<>("it responded much later than the leader, or not at all")));
+            new MemberCallResult.Unreachable<>(
+                "it responded much later than the leader, or not at all")));
     return known;
   }
 
   /// Placeholder results for members that are not polled.
-  static SortedMap<String, Answer<MemberReport>> notPolledResults(Collection<String> pods, String why) {
-    SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
-    pods.forEach(pod -> answers.put(pod, new Answer.NotAsked<>(why)));
+  static SortedMap<String, MemberCallResult<MemberReport>> notPolledResults(
+      Collection<String> pods, String why) {
+    SortedMap<String, MemberCallResult<MemberReport>> answers = new TreeMap<>();
+    pods.forEach(pod -> answers.put(pod, new MemberCallResult.NotAsked<>(why)));
     return answers;
   }
 
   /// Finds the leader of the highest term and tries to confirm it with a linearizable read. The
   /// read detects a leader that does not know yet that it was deposed.
   Optional<LeaderView> findLeader(
-      SortedMap<String, Answer<MemberReport>> answers,
+      SortedMap<String, MemberCallResult<MemberReport>> answers,
       SortedMap<String, PodView> pods,
       Known known,
       StoreAccess access) {
@@ -160,26 +162,27 @@ public final class MemberPoll {
   }
 
   /// Polls peer ports concurrently, and returns the responses under the same keys.
-  SortedMap<String, Answer<MemberReport>> pollPeers(
+  SortedMap<String, MemberCallResult<MemberReport>> pollPeers(
       Map<String, Endpoint> peers, long electionMillis) {
     StoreAdmin timed = store.forElectionTimeout(electionMillis);
-    Map<String, CompletableFuture<Answer<MemberReport>>> calls = new HashMap<>();
+    Map<String, CompletableFuture<MemberCallResult<MemberReport>>> calls = new HashMap<>();
     peers.forEach((url, peer) ->
         calls.put(url, CompletableFuture.supplyAsync(() -> timed.describePeer(peer), executor)));
-    SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
+    SortedMap<String, MemberCallResult<MemberReport>> answers = new TreeMap<>();
     calls.forEach((url, call) -> answers.put(url, call.join()));
     return answers;
   }
 
   /// Fetches the users and roles only if their summary has changed, because there may be many.
-  private Optional<AuthState> fetchAuthState(MemberReport report, Optional<Endpoint> endpoint, Known known) {
+  private Optional<AuthState> fetchAuthState(
+      MemberReport report, Optional<Endpoint> endpoint, Known known) {
     Optional<AuthState.Summary> now = report.auth();
     return now.equals(Optional.of(AuthState.Summary.UNTOUCHED))
         ? Optional.of(AuthState.UNTOUCHED)
         : known
             .auth()
             .filter(seen -> seen.clusterId().equals(report.clusterId()))
-            .map(ClusterMemory.SeenAuth::state)
+            .map(ClusterMemory.CachedAuth::state)
             .filter(state -> now.equals(Optional.of(state.summary())))
             .or(() ->
                 now.flatMap(_ -> endpoint)

@@ -3,7 +3,7 @@ package io.coxswain.operator.observe;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.schema.UntypedStoreCluster;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.AuxiliaryView;
 import io.coxswain.operator.view.ClusterMemory;
@@ -112,7 +112,7 @@ public abstract class Observer {
     OwnedObjects owned = found.ownedObjects();
     StoreAccess access = StoreAccess.of(names, owned.secrets());
     TimingStatus timing = cluster.status().timing();
-    SortedMap<String, Answer<MemberReport>> answers =
+    SortedMap<String, MemberCallResult<MemberReport>> answers =
         isStoppingForRestore(found)
             ? MemberPoll.notPolledResults(owned.pods().keySet(), "it is stopping for a restore")
             : members.poll(

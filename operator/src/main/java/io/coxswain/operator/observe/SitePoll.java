@@ -4,8 +4,8 @@ import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.assess.SiteConflicts;
 import io.coxswain.operator.assess.Sites;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.ReadProof;
@@ -54,7 +54,8 @@ final class SitePoll {
   private record Responder(String name, MemberReport report, Endpoint endpoint, boolean remote) {}
 
   /// The result of calling peer URLs with one certificate.
-  private record Round(Map<String, Answer<MemberReport>> answers, List<Responder> remote) {}
+  private record Round(
+      Map<String, MemberCallResult<MemberReport>> answers, List<Responder> remote) {}
 
   private ClusterView poll(Optional<Integer> minAvailable) {
     List<Responder> responders = new ArrayList<>(localResponders());
@@ -158,11 +159,12 @@ final class SitePoll {
     urls.stream()
         .filter(url -> !round.answers().containsKey(url))
         .forEach(url ->
-            StoreAccess.peerEndpoint(url, certificate).ifPresent(endpoint -> endpoints.put(url, endpoint)));
+            StoreAccess.peerEndpoint(url, certificate)
+                .ifPresent(endpoint -> endpoints.put(url, endpoint)));
     members
         .pollPeers(endpoints, electionMillis)
         .forEach((url, received) -> {
-          Answer<MemberReport> answer = rejectOtherCluster(received);
+          MemberCallResult<MemberReport> answer = rejectOtherCluster(received);
           round.answers().put(url, answer);
           answer
               .response()
@@ -185,13 +187,14 @@ final class SitePoll {
         .isPresent();
   }
 
-  private Answer<MemberReport> rejectOtherCluster(Answer<MemberReport> answer) {
+  private MemberCallResult<MemberReport> rejectOtherCluster(MemberCallResult<MemberReport> answer) {
     return answer
         .response()
         .map(report -> report.clusterId().toString())
         .filter(id -> !known.clusterId().orElse(id).equals(id))
-        .<Answer<MemberReport>>map(id ->
-            new Answer.Refused<>(Answer.Refusal.OTHER, "it belongs to another cluster, " + id))
+        .<MemberCallResult<MemberReport>>map(id ->
+            new MemberCallResult.Refused<>(
+                MemberCallResult.Refusal.OTHER, "it belongs to another cluster, " + id))
         .orElse(answer);
   }
 

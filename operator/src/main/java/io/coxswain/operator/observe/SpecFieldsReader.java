@@ -26,7 +26,7 @@ final class SpecFieldsReader {
   }
 
   SpecFields read(
-      ClusterNames names, UntypedStoreCluster cluster, KubernetesReader.Belongings read) {
+      ClusterNames names, UntypedStoreCluster cluster, KubernetesReader.FetchedObjects read) {
     String unreadable = read.unreadable().get(new ObjectView.Key("Service", names.peerService()));
     if (unreadable != null && wasPruned(cluster)) {
       throw new KubernetesClientException(unreadable);

@@ -3,7 +3,7 @@ package io.coxswain.operator.observe;
 import io.coxswain.operator.schema.CertManagerCertificate;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
-import io.coxswain.operator.view.ContainerMark;
+import io.coxswain.operator.view.ContainerFingerprint;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.OwnContainer;
 import io.coxswain.operator.view.PodView;
@@ -54,11 +54,11 @@ final class Views {
         set.getSpec().getReplicas(),
         mapValue(set.getMetadata().getAnnotations(), ClusterNames.MADE_FROM_ANNOTATION),
         template(template.orElse(null)),
-        ContainerMark.container(set).map(Container::getImage).orElse(""),
+        ContainerFingerprint.container(set).map(Container::getImage).orElse(""),
         mapValue(template.orElse(null), ClusterNames.CONTAINER_ANNOTATION)
-            .filter(given -> !ContainerMark.current(set).equals(Optional.of(given)))
+            .filter(given -> !ContainerFingerprint.current(set).equals(Optional.of(given)))
             .isPresent(),
-        ContainerMark.container(set).stream()
+        ContainerFingerprint.container(set).stream()
             .flatMap(container -> container.getEnv().stream())
             .anyMatch(variable -> variable.getName().equals(ClusterNames.STAGED_VARIABLE)),
         mapValue(set.getMetadata().getAnnotations(), ClusterNames.VOLUMES_ANNOTATION),
@@ -183,7 +183,8 @@ final class Views {
   }
 
   /// @param others the cluster's objects, including its Certificates
-  static CertificateSources certificateSources(List<HasMetadata> secrets, List<HasMetadata> others) {
+  static CertificateSources certificateSources(
+      List<HasMetadata> secrets, List<HasMetadata> others) {
     Map<String, String> pending = new HashMap<>();
     for (HasMetadata object : others) {
       if (object instanceof CertManagerCertificate certificate) {

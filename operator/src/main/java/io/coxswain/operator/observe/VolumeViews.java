@@ -47,7 +47,8 @@ final class VolumeViews {
             .map(uids -> List.of(uids.split(",", -1)))
             .orElse(List.of()),
         annotation(claim, ClusterNames.SUCCEEDED_TASKS_ANNOTATION).orElse("").lines().toList(),
-        owner.isEmpty() && Views.mapValue(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
+        owner.isEmpty()
+            && Views.mapValue(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
         annotation(claim, ClusterNames.MEMBER_ID_ANNOTATION),
         annotation(claim, ClusterNames.CLUSTER_ID_ANNOTATION),
         annotation(claim, ClusterNames.TRANSPORT_ANNOTATION).flatMap(Views::transport),

@@ -75,7 +75,8 @@ public final class FeatureLevelSoak {
   /// A level above the one in force that all members support.
   private static Optional<Integer> nextLevel(ClusterView view) {
     return FeatureLevels.activeLevel(view)
-        .flatMap(current -> FeatureLevels.supportedLevel(view).filter(supported -> supported > current));
+        .flatMap(
+            current -> FeatureLevels.supportedLevel(view).filter(supported -> supported > current));
   }
 
   /// The start time of the soak from the status; empty if the soak must start again.

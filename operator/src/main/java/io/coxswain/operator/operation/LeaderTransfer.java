@@ -83,7 +83,9 @@ public final class LeaderTransfer {
         .health()
         .flatMap(health ->
             health.bestSuccessor(
-                view.confirmedLeader().orElseThrow(), candidates::contains, successorOrder(situation)));
+                view.confirmedLeader().orElseThrow(),
+                candidates::contains,
+                successorOrder(situation)));
   }
 
   private static boolean isLeaving(Situation situation, MemberId member) {

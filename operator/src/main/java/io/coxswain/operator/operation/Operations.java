@@ -102,8 +102,8 @@ public final class Operations {
     return view.membersByPod().entrySet().stream()
         .filter(entry -> entry.getValue().learner())
         .map(Map.Entry::getKey)
-        .filter(
-            pod -> view.names().ordinal(pod).orElseThrow() < VolumeMigration.desiredMemberCount(view))
+        .filter(pod ->
+            view.names().ordinal(pod).orElseThrow() < VolumeMigration.desiredMemberCount(view))
         .findFirst()
         .map(pod -> begin(view, OperationStatus.Type.ADD_MEMBER, pod, null));
   }
@@ -131,7 +131,7 @@ public final class Operations {
       case Step.DeleteVolume delete -> delete.volume().pod().equals(operation.member());
       case Step.DeletePod delete -> delete.pod().name().equals(operation.member());
       case Step.ResizeStatefulSet _ -> true;
-      case Step.LatchBirth _,
+      case Step.RecordInitialMembers _,
           Step.BeginOperation _,
           Step.BeginRecovery _,
           Step.BeginTask _,
@@ -140,7 +140,7 @@ public final class Operations {
           Step.CreateFirstVolume _,
           Step.StartRestore _,
           Step.DeleteRestorePod _,
-          Step.OrderSwitch _,
+          Step.RequestSwitchover _,
           Step.ChangeUsers _,
           Step.ChangeLimits _,
           Step.UpdateSites _,

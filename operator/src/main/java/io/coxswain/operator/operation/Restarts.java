@@ -70,7 +70,8 @@ public final class Restarts {
     }
     MemberId id = situation.view().confirmedLeader().orElseThrow().report().memberId();
     return awaitWarmUp(situation)
-        .orElseGet(() -> LeaderTransfer.planAwayFrom(situation, id, Reason.ROLLING_OUT, "it restarts"));
+        .orElseGet(
+            () -> LeaderTransfer.planAwayFrom(situation, id, Reason.ROLLING_OUT, "it restarts"));
   }
 
   /// Whether a rolling update or a StoreTask has yet to restart a pod.

@@ -76,7 +76,8 @@ public final class StabilityGate {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
     boolean closed =
-        ConnectedQuorum.minAvailable(view) >= health.healthyCount() - health.healthyNonLocalCount(view);
+        ConnectedQuorum.minAvailable(view)
+            >= health.healthyCount() - health.healthyNonLocalCount(view);
     return checkLinksWithout(situation, pod, "restarts")
         .or(() ->
             describeBrokenLink(situation, health.healthy(), pod, "restarts").filter(_ -> closed));

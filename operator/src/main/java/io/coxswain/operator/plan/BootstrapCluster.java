@@ -34,7 +34,8 @@ final class BootstrapCluster implements Rule {
     boolean imageless = view.statefulSet().isEmpty() && view.status().version() == null;
     if (initialMembers.isEmpty() || imageless) {
       return Optional.of(
-          Adoption.planNextStep(view).orElseGet(() -> recordInitialMembers(situation, initialMembers)));
+          Adoption.planNextStep(view)
+              .orElseGet(() -> recordInitialMembers(situation, initialMembers)));
     }
     if (view.statefulSet().isEmpty()) {
       int replicas = replicasNeeded(view, initialMembers);
@@ -123,7 +124,7 @@ final class BootstrapCluster implements Rule {
                 .orElseGet(() -> view.names().pods(initialMemberCount(view)))
             : initialMembers;
     return new Decision.Act(
-        new Step.LatchBirth(genesis, WantedVersion.initial(view, situation.settings())),
+        new Step.RecordInitialMembers(genesis, WantedVersion.initial(view, situation.settings())),
         Reason.BOOTSTRAPPING,
         view.spec().joinsSites()
             ? "preparing to join the other sites"

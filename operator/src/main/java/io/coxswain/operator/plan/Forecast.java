@@ -87,7 +87,8 @@ public final class Forecast {
   }
 
   private void addStagesForRule(Rule rule, Optional<Decision> result) {
-    boolean expand = view.membership().isPresent() && result.filter(Forecast::blocksChange).isEmpty();
+    boolean expand =
+        view.membership().isPresent() && result.filter(Forecast::blocksChange).isEmpty();
     switch (rule) {
       case RollByOne _ when expand -> forecastRestarts();
       case ChangePeerUrls _ when expand -> {}

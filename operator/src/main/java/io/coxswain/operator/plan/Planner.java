@@ -6,7 +6,7 @@ import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.plan.membership.FinishRemoval;
 import io.coxswain.operator.plan.membership.KeepAPodForEveryMember;
@@ -89,7 +89,7 @@ public class Planner {
   }
 
   /// The desired status of each unfinished StoreTask, given the decision for the same view.
-  public List<TaskAnswer> taskStatuses(
+  public List<TaskStatusUpdate> taskStatuses(
       ClusterView view, RefusedObjects refused, Decision decision) {
     if (view.tasks().orElse(List.of()).isEmpty()) {
       return List.of();
@@ -151,7 +151,7 @@ public class Planner {
   }
 
   private static Decision idle(ClusterView view) {
-    return new Decision.Rest(
+    return new Decision.Converged(
         "%d of %d members, nothing to change"
             .formatted(view.membersByPod().size(), view.spec().wantedReplicas()));
   }

@@ -1,7 +1,7 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
-import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.assess.BootstrapSpecFingerprints;
 import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
@@ -31,7 +31,7 @@ final class RestartBootstrap {
     }
     return present
         .madeFrom()
-        .filter(made -> !made.equals(MadeFrom.fingerprint(view.spec())))
+        .filter(made -> !made.equals(BootstrapSpecFingerprints.fingerprint(view.spec())))
         .map(_ ->
             new Decision.Act(
                 new Step.DeleteStatefulSet(present),
@@ -42,7 +42,8 @@ final class RestartBootstrap {
   /// The next step that must precede the creation of the StatefulSet; empty if there is none.
   ///
   /// @param wanted the version that the current spec requests
-  static Optional<Decision> prepareForStatefulSet(ClusterView view, List<String> genesis, VersionStatus wanted) {
+  static Optional<Decision> prepareForStatefulSet(
+      ClusterView view, List<String> genesis, VersionStatus wanted) {
     if (view.hasFormed()) {
       return Optional.empty();
     }
@@ -55,7 +56,7 @@ final class RestartBootstrap {
     if (!WantedVersion.haveSameTargetAndImage(wanted, view.status().version())) {
       return Optional.of(
           new Decision.Act(
-              new Step.LatchBirth(genesis, wanted),
+              new Step.RecordInitialMembers(genesis, wanted),
               Reason.BOOTSTRAPPING,
               "the initial members will run " + wanted.image()));
     }

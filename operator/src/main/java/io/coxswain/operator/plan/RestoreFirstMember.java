@@ -3,7 +3,7 @@ package io.coxswain.operator.plan;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
 import io.coxswain.crd.v1alpha1.RestoreStatusBuilder;
-import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.assess.BootstrapSpecFingerprints;
 import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.Restores;
@@ -78,7 +78,8 @@ final class RestoreFirstMember implements Rule {
   /// needed on another node.
   private static Optional<Decision> removeSurplusPod(
       ClusterView view, Optional<RestoreStatus> running) {
-    boolean hasVolume = Restores.firstMemberVolume(view).filter(volume -> !volume.deleting()).isPresent();
+    boolean hasVolume =
+        Restores.firstMemberVolume(view).filter(volume -> !volume.deleting()).isPresent();
     return view.helpers()
         .podsOfKind(AuxiliaryPod.RESTORE)
         .filter(found -> !found.pod().deleting())
@@ -93,7 +94,8 @@ final class RestoreFirstMember implements Rule {
                 found.pod().name() + " is no longer needed; deleting the pod"));
   }
 
-  private static boolean isRestorePodNeeded(ClusterView view, Optional<RestoreStatus> running, String pod) {
+  private static boolean isRestorePodNeeded(
+      ClusterView view, Optional<RestoreStatus> running, String pod) {
     if (running.isPresent()) {
       return pod.equals(Restores.podName(view, running.get().id()));
     }
@@ -135,7 +137,9 @@ final class RestoreFirstMember implements Rule {
                       new Step.StartRestore(restore, found),
                       "restoring onto the volume of " + view.names().pod(0));
               case RestoreSource.Missing(String why) ->
-                  restore.taskUid() == null ? waitDecision(why) : endRestore(restore, Phase.FAILED, why);
+                  restore.taskUid() == null
+                      ? waitDecision(why)
+                      : endRestore(restore, Phase.FAILED, why);
               case RestoreSource.Unknown(String why) -> waitDecision(why);
             });
   }
@@ -156,7 +160,8 @@ final class RestoreFirstMember implements Rule {
             .toList();
     return set.filter(found -> found.replicas() > 0)
         .map(found ->
-            stepDecision(new Step.ResizeStatefulSet(found, 0), "stopping all members for the restore"))
+            stepDecision(
+                new Step.ResizeStatefulSet(found, 0), "stopping all members for the restore"))
         .or(() ->
             set.filter(found -> !found.supportsRecovery())
                 .map(found ->
@@ -179,14 +184,17 @@ final class RestoreFirstMember implements Rule {
   private static Optional<Decision> provideVolume(ClusterView view) {
     VolumeView volume = Restores.firstMemberVolume(view).orElse(null);
     if (volume == null) {
-      return Optional.of(stepDecision(new Step.CreateFirstVolume(), "creating the PVC to restore onto"));
+      return Optional.of(
+          stepDecision(new Step.CreateFirstVolume(), "creating the PVC to restore onto"));
     }
     if (volume.deleting()) {
       return Optional.of(waitDecision(volume.name() + " is still being deleted"));
     }
     boolean corrected =
         !volume.mayHoldData()
-            && !volume.madeFrom().equals(Optional.of(MadeFrom.storageFingerprint(view.spec())));
+            && !volume
+                .madeFrom()
+                .equals(Optional.of(BootstrapSpecFingerprints.storageFingerprint(view.spec())));
     return corrected
         ? Optional.of(
             stepDecision(
@@ -209,7 +217,8 @@ final class RestoreFirstMember implements Rule {
       return endRestore(restore, Phase.FAILED, restorePod.message());
     }
     if (restorePod.wasEvicted() && restorePod.unchangedFor().compareTo(EVICTION_PAUSE) >= 0) {
-      return stepDecision(new Step.DeleteRestorePod(restorePod.pod()), restorePod.message() + "; recreating it");
+      return stepDecision(
+          new Step.DeleteRestorePod(restorePod.pod()), restorePod.message() + "; recreating it");
     }
     return restorePod.pod().running() || restorePod.message().isEmpty()
         ? waitDecision(Restores.progress(restorePod))

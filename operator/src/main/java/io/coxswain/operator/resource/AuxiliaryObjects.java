@@ -40,7 +40,10 @@ public final class AuxiliaryObjects {
     BackupSchedule.effectiveSpec(view)
         .filter(_ -> view.status().backup() != null)
         .ifPresent(spec ->
-            wanted.addAll(List.of(agentDeployment(view, spec), Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP))));
+            wanted.addAll(
+                List.of(
+                    agentDeployment(view, spec),
+                    Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP))));
     ImportSpec spec = view.spec().importFrom();
     if (spec != null && Imports.isImporting(view)) {
       wanted.add(importerDeployment(view, spec));
@@ -98,9 +101,14 @@ public final class AuxiliaryObjects {
         .add("paused", spec.rests());
     Optional.ofNullable(spec.retention())
         .ifPresent(kept ->
-            agent.flags.add("keep-count", kept.count()).add("keep-for", convertWeeksToDays(kept.age())));
+            agent
+                .flags
+                .add("keep-count", kept.count())
+                .add("keep-for", convertWeeksToDays(kept.age())));
     return EphemeralStorage.withRequiredSize(
-        view, agent.deployment(Backups.suspensionReason(view).isEmpty(), Backups.configFingerprint(view)));
+        view,
+        agent.deployment(
+            Backups.suspensionReason(view).isEmpty(), Backups.configFingerprint(view)));
   }
 
   /// Converts weeks to days, because the agent accepts only hours and days.
@@ -157,7 +165,8 @@ public final class AuxiliaryObjects {
     ClusterNames names = view.names();
     String first = names.pod(0);
     AuxiliaryPodBuilder builder = restoreFrom(view, source);
-    var _ = builder.mountPvc(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
+    var _ =
+        builder.mountPvc(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
     builder
         .flags
         .add("result-file", "/dev/termination-log")

@@ -79,7 +79,8 @@ public final class ConfigMaps {
     if (!view.bootstrapped() && !view.spec().joinsSites()) {
       // A member that should start from restored or imported data must never bootstrap an empty
       // cluster.
-      boolean withData = view.spec().bringsData() || Restores.restoreAwaitingActivation(view).isPresent();
+      boolean withData =
+          view.spec().bringsData() || Restores.restoreAwaitingActivation(view).isPresent();
       return Optional.of(members(view, genesis, withData ? "existing" : "new"));
     }
     if (view.membership().isPresent()) {

@@ -47,7 +47,8 @@ public record DesiredObjects(
     }
     if (view.specFields().anyPruned()) {
       // The peer Service records the pruned fields, and is otherwise independent of the spec.
-      return new DesiredObjects(objectsToApply(view, List.of(Services.peers(view))), List.of(), List.of());
+      return new DesiredObjects(
+          objectsToApply(view, List.of(Services.peers(view))), List.of(), List.of());
     }
     if (view.spec().changesStopped() || view.unexpectedClusterId().isPresent()) {
       return view.specProblems().isEmpty() ? retentionOnly(view) : NONE;
@@ -220,7 +221,8 @@ public record DesiredObjects(
     return view.podOf(member)
         .flatMap(pod -> Optional.ofNullable(view.volumes().get(view.names().volume(pod))))
         .filter(volume -> view.owns(volume) && volume.bound())
-        .filter(volume -> !volume.deleting() && !RecreatedVolumes.isRecreatedAndEmpty(view, volume.pod()))
+        .filter(volume ->
+            !volume.deleting() && !RecreatedVolumes.isRecreatedAndEmpty(view, volume.pod()))
         .map(volume ->
             new VolumeMark(
                 volume,

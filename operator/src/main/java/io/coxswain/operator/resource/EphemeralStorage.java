@@ -44,7 +44,8 @@ public final class EphemeralStorage {
   /// Pod templates that request the annotated size, best first; empty without the annotation. A
   /// limit can get the agent evicted, so it is only a fallback that overrides a LimitRange's
   /// smaller default.
-  public static List<PodTemplateSpec> candidateTemplates(Deployment deployment, PodTemplateSpec pod) {
+  public static List<PodTemplateSpec> candidateTemplates(
+      Deployment deployment, PodTemplateSpec pod) {
     String need = deployment.getMetadata().getAnnotations().get(NEED_ANNOTATION);
     if (need == null) {
       return List.of();

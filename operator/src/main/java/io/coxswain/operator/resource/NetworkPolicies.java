@@ -44,7 +44,8 @@ final class NetworkPolicies {
     NetworkPolicyPeer members = podSelectorPeer(names.selector()).build();
     List<NetworkPolicyPeer> clients =
         new ArrayList<>(
-            Optional.ofNullable(wanted.clients()).orElseGet(() -> List.of(podSelectorPeer(Map.of()).build())));
+            Optional.ofNullable(wanted.clients())
+                .orElseGet(() -> List.of(podSelectorPeer(Map.of()).build())));
     clients.add(members);
     if (view.spec().backup() != null
         || view.spec().standby() != null
@@ -65,7 +66,8 @@ final class NetworkPolicies {
     }
     return List.of(
         policy(view, names.networkPolicy(), names.selector(), rules),
-        policy(view, names.auxiliaryNetworkPolicy(), auxiliaryPods, auxiliaryPodRules(view, clients)));
+        policy(
+            view, names.auxiliaryNetworkPolicy(), auxiliaryPods, auxiliaryPodRules(view, clients)));
   }
 
   private static List<NetworkPolicyIngressRule> auxiliaryPodRules(

@@ -19,8 +19,8 @@ public final class Ownership {
 
   /// The formats with which the observer reads this package's objects. They are defined here
   /// because the CLI cannot load the controller.
-  public static final KubernetesObserver.Words FORMATS =
-      new KubernetesObserver.Words(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
+  public static final KubernetesObserver.ObjectFormats FORMATS =
+      new KubernetesObserver.ObjectFormats(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
 
   /// Argo CD also tracks objects by this label, and prunes those that have no owner and are not in
   /// Git.

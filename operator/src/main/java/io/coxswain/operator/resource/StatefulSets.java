@@ -2,11 +2,11 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.ImageSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
-import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.assess.BootstrapSpecFingerprints;
 import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.ContainerMark;
+import io.coxswain.operator.view.ContainerFingerprint;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -37,8 +37,11 @@ public final class StatefulSets {
     return new StatefulSetBuilder()
         .withMetadata(Ownership.metadata(view, names.statefulSet()))
         .editMetadata()
-        .addToAnnotations(ClusterNames.MADE_FROM_ANNOTATION, MadeFrom.fingerprint(view.spec()))
-        .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.storageFingerprint(view.spec()))
+        .addToAnnotations(
+            ClusterNames.MADE_FROM_ANNOTATION, BootstrapSpecFingerprints.fingerprint(view.spec()))
+        .addToAnnotations(
+            ClusterNames.VOLUMES_ANNOTATION,
+            BootstrapSpecFingerprints.storageFingerprint(view.spec()))
         .endMetadata()
         .withNewSpec()
         .withReplicas(replicas)
@@ -79,7 +82,7 @@ public final class StatefulSets {
     StorePorts ports = StorePorts.of(view);
     PodSpec pod = pod(view, version, ports);
     annotations.put(
-        ClusterNames.CONTAINER_ANNOTATION, ContainerMark.of(pod.getContainers().getFirst()));
+        ClusterNames.CONTAINER_ANNOTATION, ContainerFingerprint.of(pod.getContainers().getFirst()));
     if (ports.transport().acceptsTls()) {
       annotations.put(ClusterNames.TRANSPORT_ANNOTATION, ports.transport().name());
     }
@@ -143,7 +146,9 @@ public final class StatefulSets {
         .withNewMetadata()
         .withName(view.names().volumeClaimTemplate())
         .withLabels(Ownership.retainedLabels(view))
-        .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.storageFingerprint(view.spec()))
+        .addToAnnotations(
+            ClusterNames.VOLUMES_ANNOTATION,
+            BootstrapSpecFingerprints.storageFingerprint(view.spec()))
         .endMetadata()
         .withNewSpec()
         .withAccessModes("ReadWriteOnce")

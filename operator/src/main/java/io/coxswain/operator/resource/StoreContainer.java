@@ -130,13 +130,17 @@ final class StoreContainer {
             .endFieldRef()
             .endValueFrom()
             .build());
-    environment.add(envFromMembersConfigMap(names, "ETCD_INITIAL_CLUSTER", ConfigMaps.INITIAL_CLUSTER, false));
     environment.add(
-        envFromMembersConfigMap(names, "ETCD_INITIAL_CLUSTER_STATE", ConfigMaps.INITIAL_CLUSTER_STATE, false));
+        envFromMembersConfigMap(names, "ETCD_INITIAL_CLUSTER", ConfigMaps.INITIAL_CLUSTER, false));
+    environment.add(
+        envFromMembersConfigMap(
+            names, "ETCD_INITIAL_CLUSTER_STATE", ConfigMaps.INITIAL_CLUSTER_STATE, false));
     // These keys are optional, because a ConfigMap written by an older operator lacks them.
     environment.add(
-        envFromMembersConfigMap(names, ClusterNames.SURVIVORS_VARIABLE, ConfigMaps.QUORUM_SURVIVORS, true));
-    environment.add(envFromMembersConfigMap(names, ClusterNames.STAGED_VARIABLE, ConfigMaps.TAKE_STAGED, true));
+        envFromMembersConfigMap(
+            names, ClusterNames.SURVIVORS_VARIABLE, ConfigMaps.QUORUM_SURVIVORS, true));
+    environment.add(
+        envFromMembersConfigMap(names, ClusterNames.STAGED_VARIABLE, ConfigMaps.TAKE_STAGED, true));
     environment.addAll(PodSettings.of(view).env());
     return environment;
   }

@@ -28,7 +28,8 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
   static final int MODE = 0440;
 
   static StorePorts of(ClusterView view) {
-    return new StorePorts(view.names(), Encryption.nextPodTransport(view), SiteUrls.certificateName(view));
+    return new StorePorts(
+        view.names(), Encryption.nextPodTransport(view), SiteUrls.certificateName(view));
   }
 
   /// The listen, advertise and TLS flags, which are the same as etcd's.

@@ -7,7 +7,7 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.StabilityGate;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SiteUrls;
@@ -40,7 +40,7 @@ public final class PublishPeerUrls implements Rule {
         .findFirst()
         .map(member -> {
           String url = SiteUrls.desiredUrl(view, member.getKey());
-          Answer<MemberReport> answer = view.sites().responseAt(url);
+          MemberCallResult<MemberReport> answer = view.sites().responseAt(url);
           return isUrlVerified(view, member)
               ? changeMessage(member.getKey(), url)
               : "%s keeps its peer URL until it responds at %s (%s); route that URL to port 2380 of its pod, or correct spec.site.peerURL"
@@ -54,7 +54,8 @@ public final class PublishPeerUrls implements Rule {
         });
   }
 
-  private static Stream<Map.Entry<String, MemberReport.Listed>> membersWithOutdatedUrl(ClusterView view) {
+  private static Stream<Map.Entry<String, MemberReport.Listed>> membersWithOutdatedUrl(
+      ClusterView view) {
     return view.membersByPod().entrySet().stream()
         .filter(member ->
             !member.getValue().peerUrls().contains(SiteUrls.desiredUrl(view, member.getKey())));
@@ -73,7 +74,8 @@ public final class PublishPeerUrls implements Rule {
             .isPresent();
   }
 
-  private static Decision planUrlChange(Situation situation, String pod, MemberReport.Listed member) {
+  private static Decision planUrlChange(
+      Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     String url = SiteUrls.desiredUrl(view, pod);
     return reasonToWait(situation, member)

@@ -44,7 +44,9 @@ public final class RegisterSite implements Rule {
     if (view.sites().record().isEmpty()) {
       return Optional.of(describeConnectionFailure(view));
     }
-    return record.isEmpty() || view.sites().usedJoinSecret() || !Sites.unresponsiveMembers(view).isEmpty()
+    return record.isEmpty()
+            || view.sites().usedJoinSecret()
+            || !Sites.unresponsiveMembers(view).isEmpty()
         ? Optional.of(
             "waiting for the members of all other sites to trust this site's CA, which takes up to"
                 + " two minutes if they and their operators are running"
@@ -110,7 +112,9 @@ public final class RegisterSite implements Rule {
     return SiteTrust.addLocalCas(view, entry)
         .map(site -> record.with(site.build()))
         .map(changed ->
-            SiteOwner.isThisSite(view) ? SiteOwner.withLocalSettings(view, changed.withOwner(name)) : changed)
+            SiteOwner.isThisSite(view)
+                ? SiteOwner.withLocalSettings(view, changed.withOwner(name))
+                : changed)
         .filter(changed -> !changed.equals(record))
         .map(changed ->
             new Decision.Act(

@@ -70,7 +70,8 @@ public final class SiteScaling {
               + " spec.site.leave");
     }
     return SiteOwner.isThisSite(view)
-        ? cannotLeaveDecision("it is the owner; create a StoreTask with takeOwnership in a site that stays")
+        ? cannotLeaveDecision(
+            "it is the owner; create a StoreTask with takeOwnership in a site that stays")
         : Optional.empty();
   }
 

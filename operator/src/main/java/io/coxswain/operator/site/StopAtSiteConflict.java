@@ -17,7 +17,8 @@ public final class StopAtSiteConflict implements Rule {
     return SiteConflicts.describeGivenUpSite(view)
         .<Decision>map(why -> new Decision.Blocked(Reason.SITE_GIVEN_UP, why))
         .or(() ->
-            SiteConflicts.describeNameConflict(view).map(why -> new Decision.Blocked(Reason.NAME_TAKEN, why)));
+            SiteConflicts.describeNameConflict(view)
+                .map(why -> new Decision.Blocked(Reason.NAME_TAKEN, why)));
   }
 
   @Override

@@ -57,7 +57,8 @@ public final class Turns {
                 && isHealthy(situation, remove.pod()));
     return needsBudget && !SiteBudget.isInForce(view)
         ? Optional.of(
-            waitDecision("waiting for the PodDisruptionBudget to be updated before " + act.message()))
+            waitDecision(
+                "waiting for the PodDisruptionBudget to be updated before " + act.message()))
         : Optional.empty();
   }
 
@@ -84,7 +85,8 @@ public final class Turns {
       return Optional.empty();
     }
     Optional<String> drain = drainPurpose(view);
-    Optional<Turn> own = Sites.currentTurn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
+    Optional<Turn> own =
+        Sites.currentTurn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
     if (own.isEmpty()) {
       return drain.map(purpose -> requestTurn(view, purpose));
     }
@@ -95,11 +97,13 @@ public final class Turns {
       return keep
           ? Optional.empty()
           : Optional.of(
-              planTurnUpdate(view, withState(view, turn, Turn.State.CLOSING), "closing this site's turn"));
+              planTurnUpdate(
+                  view, withState(view, turn, Turn.State.CLOSING), "closing this site's turn"));
     }
     return Optional.of(
         mayEnd(situation, turn)
-            ? planTurnUpdate(view, withState(view, turn, Turn.State.ENDED), "ending this site's turn")
+            ? planTurnUpdate(
+                view, withState(view, turn, Turn.State.ENDED), "ending this site's turn")
             : waitDecision(
                 "this site's turn ends when its PodDisruptionBudget is closed and its voters are"
                     + " back"));

@@ -61,7 +61,8 @@ public final class BootstrapGate {
         transitionTimeOf(view, Reason.CHECKING_REMOTE)
             .orElse(view.now())
             .plus(starting ? REPLICATOR_START_MAX : REMOTE_RESPONSE_TIMEOUT);
-    return view.now().isBefore(deadline) && transitionTimeOf(view, Reason.BOOTSTRAP_UNCHECKED).isEmpty()
+    return view.now().isBefore(deadline)
+            && transitionTimeOf(view, Reason.BOOTSTRAP_UNCHECKED).isEmpty()
         ? Optional.of(
             new Decision.Wait(
                 Reason.CHECKING_REMOTE,

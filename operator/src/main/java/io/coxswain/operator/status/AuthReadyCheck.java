@@ -29,7 +29,8 @@ final class AuthReadyCheck implements ConditionCheck {
     Optional<AuthState> store = view.lastKnownAuth();
     boolean enabled = store.filter(seen -> seen.summary().enabled()).isPresent();
     if (enabled && Standbys.inheritsUsers(view)) {
-      return Finding.ofTrue(Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");
+      return Finding.ofTrue(
+          Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");
     }
     if (!SiteOwner.isThisSite(view) && store.isPresent()) {
       String owner = SiteOwner.describe(view);

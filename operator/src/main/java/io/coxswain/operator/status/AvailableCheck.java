@@ -142,7 +142,7 @@ final class AvailableCheck implements ConditionCheck {
 
   private static String describeMissingMembers(ClusterView view) {
     return view.podBlockers().isEmpty()
-        ? SilentMembers.of(view)
+        ? UnresponsiveMembers.of(view)
             .map(silent -> "not responding: " + silent)
             .orElse("see the condition Progressing")
         : Finding.describePodBlockers(view.podBlockers());
@@ -217,7 +217,9 @@ final class AvailableCheck implements ConditionCheck {
                   responding,
                   voters,
                   QuorumMath.quorum(voters),
-                  SilentMembers.of(view).map(AvailableCheck::truncateMemberList).orElse("the other members"),
+                  UnresponsiveMembers.of(view)
+                      .map(AvailableCheck::truncateMemberList)
+                      .orElse("the other members"),
                   recoveryAdvice(view, responding)));
     }
     return Finding.ofFalse(
@@ -226,7 +228,9 @@ final class AvailableCheck implements ConditionCheck {
             .formatted(
                 responding,
                 voters,
-                SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""),
+                UnresponsiveMembers.of(view)
+                    .map(silent -> "; not responding: " + silent)
+                    .orElse(""),
                 new PartialFailures(view).describeCauses()));
   }
 }

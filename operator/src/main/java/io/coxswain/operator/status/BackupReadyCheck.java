@@ -55,7 +55,7 @@ public final class BackupReadyCheck implements ConditionCheck {
   }
 
   private static Finding checkUnresponsiveAgent(ClusterView view) {
-    Earlier earlier = Earlier.of(view, "BackupReady");
+    PreviousCondition earlier = PreviousCondition.of(view, "BackupReady");
     String silence = view.helpers().whyUnresponsive(AuxiliaryPod.BACKUP, view.names());
     return earlier.hasReason(Reason.NO_BACKUP)
             || (earlier.hasReason(Reason.BACKUP_PENDING) && !earlier.hasLasted(AGENT_START_MAX))
@@ -70,7 +70,8 @@ public final class BackupReadyCheck implements ConditionCheck {
     return found.status().equals("True")
         ? found
         : Finding.ofFalse(
-            found.reason(), found.message() + view.helpers().describeRecentEviction(AuxiliaryPod.BACKUP));
+            found.reason(),
+            found.message() + view.helpers().describeRecentEviction(AuxiliaryPod.BACKUP));
   }
 
   private static Finding of(BackupSpec spec, AgentReport report) {

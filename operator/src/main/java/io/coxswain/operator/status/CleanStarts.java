@@ -30,7 +30,7 @@ final class CleanStarts {
 
   /// Whether these unhealthy voters of a cluster with a quorum are all starting as planned.
   static boolean areAllPlanned(ClusterView view, Collection<String> pods) {
-    Earlier degraded = Earlier.of(view, "Degraded");
+    PreviousCondition degraded = PreviousCondition.of(view, "Degraded");
     return !degraded.hasAnyReason(Summary.MEMBER_FAULTS)
         && !isOverdue(degraded)
         && pods.stream()
@@ -44,7 +44,7 @@ final class CleanStarts {
   /// Whether the cluster has no leader only because its members start after a planned stop: hibernation, a restore, or the restart of the
   /// only voter.
   static boolean isPlannedOutage(ClusterView view) {
-    Earlier available = Earlier.of(view, "Available");
+    PreviousCondition available = PreviousCondition.of(view, "Available");
     boolean onlyVoterRestarts =
         Integer.valueOf(1).equals(view.status().votingMembers())
             && available.hasReason(Reason.QUORUM_HEALTHY)
@@ -67,7 +67,7 @@ final class CleanStarts {
         .anyMatch(described::equals);
   }
 
-  private static boolean isOverdue(Earlier condition) {
+  private static boolean isOverdue(PreviousCondition condition) {
     return condition.hasReason(Reason.MEMBERS_STARTING) && condition.hasLasted(START_MAX);
   }
 
@@ -87,7 +87,7 @@ final class CleanStarts {
     if (pod == null || pod.deleting()) {
       return true;
     }
-    boolean starting = Earlier.of(view, "Degraded").hasReason(Reason.MEMBERS_STARTING);
+    boolean starting = PreviousCondition.of(view, "Degraded").hasReason(Reason.MEMBERS_STARTING);
     return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
         .filter(member -> pod.uid().equals(member.podUid()))
         .filter(member -> member.phase() == MemberStatus.Phase.RUNNING)

@@ -68,7 +68,7 @@ final class Conditions {
         .forEach(check -> findings.put(check.type(), check.check(input)));
     findings.putAll(Summary.of(input, findings));
     Finding ready = Objects.requireNonNull(findings.get("Ready"));
-    if (input.decision() instanceof Decision.Rest && !ready.status().equals("True")) {
+    if (input.decision() instanceof Decision.Converged && !ready.status().equals("True")) {
       // The operator has nothing to do, but "Reconciled" would be wrong.
       findings.put("Progressing", Finding.ofFalse(ready.reason(), ready.message()));
     }
@@ -78,7 +78,8 @@ final class Conditions {
   }
 
   /// The previous conditions, with some of them replaced.
-  static List<Condition> replaceInPrevious(ClusterView view, SequencedMap<String, Finding> findings) {
+  static List<Condition> replaceInPrevious(
+      ClusterView view, SequencedMap<String, Finding> findings) {
     return Stream.concat(
             Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
                 .filter(condition -> !findings.containsKey(condition.type())),

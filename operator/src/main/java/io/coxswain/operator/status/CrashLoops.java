@@ -48,7 +48,7 @@ final class CrashLoops {
   private static List<PodView> of(ClusterView view) {
     Collection<String> members = podsToCheck(view);
     // A crash loop stays reported although the container runs briefly at each restart.
-    boolean known = Earlier.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);
+    boolean known = PreviousCondition.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);
     return view.pods().values().stream()
         .filter(pod -> members.contains(pod.name()) && !pod.ready() && !pod.deleting())
         .filter(pod -> pod.restarts() >= RESTARTS_MIN && pod.lastError().isPresent())

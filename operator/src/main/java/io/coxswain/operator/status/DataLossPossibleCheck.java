@@ -29,7 +29,8 @@ final class DataLossPossibleCheck implements ConditionCheck {
       return Finding.ofFalse(
           Reason.NOTHING_GIVEN_UP, "the new cluster ID %s was acknowledged".formatted(now));
     }
-    String accept = open ? "" : ". To acknowledge this, run: " + view.names().acceptClusterIdCommand(now);
+    String accept =
+        open ? "" : ". To acknowledge this, run: " + view.names().acceptClusterIdCommand(now);
     if (Restores.isRestoreRecovery(view, last)) {
       return Finding.ofTrue(
           Reason.RESTORED,

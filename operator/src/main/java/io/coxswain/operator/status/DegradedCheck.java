@@ -60,7 +60,8 @@ final class DegradedCheck implements ConditionCheck {
     if (unhealthy.isEmpty()) {
       return checkWithHealthyMembers(view, health);
     }
-    if (CleanStarts.areAllPlanned(view, unhealthy) && SpaceUse.describeNoSpaceAlarm(view).isEmpty()) {
+    if (CleanStarts.areAllPlanned(view, unhealthy)
+        && SpaceUse.describeNoSpaceAlarm(view).isEmpty()) {
       return Finding.ofFalse(
           Reason.MEMBERS_STARTING,
           "waiting for %s to start; %d of %d voters are healthy"
@@ -92,7 +93,7 @@ final class DegradedCheck implements ConditionCheck {
     return Finding.unknown(
         Reason.NO_LEADER,
         "member health is unknown because there is no confirmed leader"
-            + SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""));
+            + UnresponsiveMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""));
   }
 
   private static Optional<Finding> checkBlockedPods(ClusterView view) {
@@ -108,7 +109,8 @@ final class DegradedCheck implements ConditionCheck {
         .or(() -> checkBlockedPods(view))
         .or(() -> checkPartialFailures(view))
         .or(() ->
-            SpaceUse.describeLowSpace(view).map(soon -> Finding.ofTrue(Reason.SPACE_RUNNING_OUT, soon)))
+            SpaceUse.describeLowSpace(view)
+                .map(soon -> Finding.ofTrue(Reason.SPACE_RUNNING_OUT, soon)))
         .orElseGet(() ->
             Finding.ofFalse(
                 Reason.ALL_MEMBERS_HEALTHY,

@@ -80,7 +80,8 @@ final class Members {
                 .filter(member -> member.phase() == phase)
                 .map(MemberStatus::since)
                 .orElseGet(() -> Operations.timestamp(view.now())))
-        .volumeUid(id.flatMap(member -> RecreatedVolumes.dataVolumeUid(view, name, member)).orElse(null))
+        .volumeUid(
+            id.flatMap(member -> RecreatedVolumes.dataVolumeUid(view, name, member)).orElse(null))
         .build();
   }
 

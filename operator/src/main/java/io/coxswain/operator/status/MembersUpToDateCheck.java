@@ -36,7 +36,8 @@ final class MembersUpToDateCheck implements ConditionCheck {
             VersionGuard.refusalReason(view, wanted)
                 .map(refusal -> Finding.ofFalse(Reason.VERSION_REFUSED, refusal))
                 .orElseGet(() ->
-                    Finding.ofFalse(Reason.ROLLING_OUT, "updating all members to " + wanted.image())));
+                    Finding.ofFalse(
+                        Reason.ROLLING_OUT, "updating all members to " + wanted.image())));
   }
 
   private static Finding checkPods(ClusterView view) {

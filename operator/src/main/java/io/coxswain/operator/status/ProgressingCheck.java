@@ -17,8 +17,10 @@ final class ProgressingCheck implements ConditionCheck {
     }
     Decision decision = input.decision();
     return switch (decision) {
-      case Decision.Act _, Decision.Wait _ -> Finding.ofTrue(decision.conditionReason(), decision.text());
-      case Decision.Blocked _, Decision.Rest _ -> Finding.ofFalse(decision.conditionReason(), decision.text());
+      case Decision.Act _, Decision.Wait _ ->
+          Finding.ofTrue(decision.conditionReason(), decision.text());
+      case Decision.Blocked _, Decision.Converged _ ->
+          Finding.ofFalse(decision.conditionReason(), decision.text());
     };
   }
 }

@@ -50,7 +50,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
       return Finding.unknown(
           Reason.REPLICATION_PENDING, "replication starts when the cluster is available");
     }
-    if (Earlier.of(view, type()).hasReason(Reason.PRIMARY_NOT_FENCED)
+    if (PreviousCondition.of(view, type()).hasReason(Reason.PRIMARY_NOT_FENCED)
         && Standbys.report(view).filter(ReplicatorReport::hasLocal).isEmpty()) {
       return Finding.ofFalse(
           Reason.PRIMARY_NOT_FENCED,
@@ -64,8 +64,9 @@ final class ReplicationHealthyCheck implements ConditionCheck {
   /// Records the state of the [BootstrapGate] until the other cluster has responded.
   private Optional<Finding> checkBootstrap(StatusInput input) {
     ClusterView view = input.view();
-    Earlier earlier = Earlier.of(view, type());
-    boolean gated = earlier.hasAnyReason(GATED) || GATED.contains(input.decision().conditionReason());
+    PreviousCondition earlier = PreviousCondition.of(view, type());
+    boolean gated =
+        earlier.hasAnyReason(GATED) || GATED.contains(input.decision().conditionReason());
     if (gated && view.statefulSet().isEmpty()) {
       Optional<Decision> hold = BootstrapGate.check(view);
       if (hold.isPresent()) {
@@ -165,7 +166,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
 
   /// A restart of the replicator does not end a failure.
   private Finding pendingOrFailingFinding(ClusterView view, Reason failure, String why) {
-    Earlier earlier = Earlier.of(view, type());
+    PreviousCondition earlier = PreviousCondition.of(view, type());
     return earlier.hasStatus("False")
             || (earlier.hasReason(Reason.REPLICATION_PENDING)
                 && earlier.hasLasted(REPLICATOR_START_MAX))

@@ -39,8 +39,10 @@ final class SitesHealthyCheck implements ConditionCheck {
                 .map(why -> Finding.ofFalse(Reason.JOINING_SITES, why)))
         .or(() -> checkUnreachableSites(view))
         .or(() ->
-            UnreachableLearner.describe(view).map(why -> Finding.ofFalse(Reason.JOINING_SITES, why)))
-        .or(() -> SiteSkew.describe(view).map(why -> Finding.ofFalse(Reason.SITE_VERSION_SKEW, why)))
+            UnreachableLearner.describe(view)
+                .map(why -> Finding.ofFalse(Reason.JOINING_SITES, why)))
+        .or(() ->
+            SiteSkew.describe(view).map(why -> Finding.ofFalse(Reason.SITE_VERSION_SKEW, why)))
         .orElseGet(() -> checkOwner(view));
   }
 
@@ -54,7 +56,7 @@ final class SitesHealthyCheck implements ConditionCheck {
         .filter(member -> view.sites().responseAt(member.peerURL()).response().isPresent())
         .forEach(member -> silent.remove(member.site()));
     Sites.currentTurn(view)
-        .filter(_ -> !Earlier.of(view, "Degraded").hasAnyReason(Summary.MEMBER_FAULTS))
+        .filter(_ -> !PreviousCondition.of(view, "Degraded").hasAnyReason(Summary.MEMBER_FAULTS))
         .ifPresent(turn -> silent.remove(turn.getSite()));
     return silent.isEmpty()
         ? Optional.empty()
@@ -70,7 +72,8 @@ final class SitesHealthyCheck implements ConditionCheck {
   private static Finding checkOwner(ClusterView view) {
     Optional<String> owner = SiteOwner.name(view);
     if (owner.isEmpty()) {
-      return Finding.ofFalse(Reason.JOINING_SITES, "the site registers when the cluster has a leader");
+      return Finding.ofFalse(
+          Reason.JOINING_SITES, "the site registers when the cluster has a leader");
     }
     if (!Sites.hasMembers(view, owner.get())) {
       return Finding.ofFalse(

@@ -31,7 +31,8 @@ final class SitesStatuses {
     leader.get().report().forSites().placement().getSitesList().stream()
         .filter(SiteMeasurement::hasExpectedWriteMillis)
         .forEach(site ->
-            latencies.put(site.getName(), TwoDigits.round(Math.round(site.getExpectedWriteMillis()))));
+            latencies.put(
+                site.getName(), TwoDigits.round(Math.round(site.getExpectedWriteMillis()))));
     return new SitesStatus(
         SiteOwner.name(view).orElse(null),
         Sites.currentTurn(view).map(Turn::getSite).orElse(null),

@@ -21,7 +21,9 @@ final class StandbyStatuses {
     }
     Role role = Standbys.role(view).orElse(null);
     List<String> declared =
-        InheritedUsers.declaredUsers(view).stream().limit(StandbyStatus.DECLARED_USERS_MAX).toList();
+        InheritedUsers.declaredUsers(view).stream()
+            .limit(StandbyStatus.DECLARED_USERS_MAX)
+            .toList();
     return new StandbyStatus(
         role,
         Standbys.report(view)

@@ -40,7 +40,9 @@ public enum StatusChange {
     boolean firstRoundTrips = !hasRoundTripTimes(before) && hasRoundTripTimes(after);
     // Tools wait for HeartbeatHealthy, so a change from Unknown is written immediately.
     boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
-    if (firstRoundTrips || measuredAgain || !withoutMeasurements(before).equals(withoutMeasurements(after))) {
+    if (firstRoundTrips
+        || measuredAgain
+        || !withoutMeasurements(before).equals(withoutMeasurements(after))) {
       return MEANINGFUL;
     }
     return assessment(before).equals(assessment(after)) ? NUMBERS : JUDGEMENT;
@@ -76,12 +78,20 @@ public enum StatusChange {
                 .filter(condition -> !condition.type().equals(MEASURED_CONDITION))
                 .map(StatusChange::withoutGeneration)
                 .toList())
-        .timing(Optional.ofNullable(status.timing()).map(StatusChange::withoutMeasurements).orElse(null))
+        .timing(
+            Optional.ofNullable(status.timing())
+                .map(StatusChange::withoutMeasurements)
+                .orElse(null))
         .imported(
-            Optional.ofNullable(status.imported()).map(StatusChange::withoutMeasurements).orElse(null))
+            Optional.ofNullable(status.imported())
+                .map(StatusChange::withoutMeasurements)
+                .orElse(null))
         .standby(
-            Optional.ofNullable(status.standby()).map(StatusChange::withoutMeasurements).orElse(null))
-        .sites(Optional.ofNullable(status.sites()).map(StatusChange::withoutMeasurements).orElse(null))
+            Optional.ofNullable(status.standby())
+                .map(StatusChange::withoutMeasurements)
+                .orElse(null))
+        .sites(
+            Optional.ofNullable(status.sites()).map(StatusChange::withoutMeasurements).orElse(null))
         .build();
   }
 

@@ -153,7 +153,7 @@ final class Summary {
     if (!OUTAGES.contains(available.reason())) {
       return Optional.empty();
     }
-    Earlier earlier = Earlier.of(view, "Available");
+    PreviousCondition earlier = PreviousCondition.of(view, "Available");
     boolean permanent =
         PERMANENT_OUTAGES.contains(available.reason())
             || (available.reason() == Reason.QUORUM_LOST && CrashLoops.arePreventingQuorum(view))
@@ -167,7 +167,7 @@ final class Summary {
     if (!MEMBER_FAULTS.contains(degraded.reason())) {
       return Optional.empty();
     }
-    Earlier earlier = Earlier.of(view, "Degraded");
+    PreviousCondition earlier = PreviousCondition.of(view, "Degraded");
     boolean permanent =
         degraded.reason() == Reason.MEMBER_CRASH_LOOPING
             || degraded.reason() == Reason.FORMAT_TOO_NEW
@@ -180,14 +180,14 @@ final class Summary {
   private Optional<Verdict> checkUnmanagedMember() {
     return Optional.of(finding("Degraded"))
         .filter(degraded ->
-            degraded.reason() == Reason.MEMBER_ELSEWHERE && decision instanceof Decision.Rest)
+            degraded.reason() == Reason.MEMBER_ELSEWHERE && decision instanceof Decision.Converged)
         .map(degraded -> faultVerdict(degraded, true));
   }
 
   /// Reports a bootstrap that has exceeded its deadline. Restores and imports are exempt, because
   /// they can take arbitrarily long before the members start.
   private Optional<Verdict> checkStuckBootstrap() {
-    Earlier earlier = Earlier.of(view, "Available");
+    PreviousCondition earlier = PreviousCondition.of(view, "Available");
     boolean empty = view.status().restore() == null && view.status().imported() == null;
     return Optional.of(finding("Available"))
         .filter(available -> available.reason() == Reason.BOOTSTRAPPING && empty && !isBlocked())
@@ -201,7 +201,8 @@ final class Summary {
       return notReadyVerdict(decisionFinding());
     }
     return isBlocked() && !decision.text().equals(fault.message())
-        ? notReadyVerdict(Finding.ofFalse(fault.reason(), decision.text() + "; also, " + fault.message()))
+        ? notReadyVerdict(
+            Finding.ofFalse(fault.reason(), decision.text() + "; also, " + fault.message()))
         : new Verdict(
             Finding.ofFalse(fault.reason(), fault.message()),
             permanent && !(decision instanceof Decision.Act));
@@ -225,7 +226,7 @@ final class Summary {
   /// Reports an unbound PVC under the reason of the change in progress, because a new member's PVC
   /// is always unbound at first.
   private Finding explainPendingVolumes(Finding unmet) {
-    return unmet.reason() == Reason.VOLUMES_PENDING && !(decision instanceof Decision.Rest)
+    return unmet.reason() == Reason.VOLUMES_PENDING && !(decision instanceof Decision.Converged)
         ? Finding.ofFalse(decision.conditionReason(), decision.text() + "; " + unmet.message())
         : unmet;
   }
@@ -239,7 +240,7 @@ final class Summary {
     if (membersMatchSpec(view) && starting.isEmpty() && serving == view.spec().wantedReplicas()) {
       return Optional.empty();
     }
-    if (!(decision instanceof Decision.Rest)) {
+    if (!(decision instanceof Decision.Converged)) {
       return Optional.of(decisionFinding());
     }
     return Optional.of(
@@ -257,7 +258,7 @@ final class Summary {
         .map(warning -> Finding.ofTrue(warning.reason(), warning.message()))
         .or(this::checkLateHeartbeats)
         .orElseGet(() ->
-            decision instanceof Decision.Rest
+            decision instanceof Decision.Converged
                 ? idleFinding()
                 : Finding.ofTrue(decision.conditionReason(), decision.text()));
   }
@@ -272,7 +273,7 @@ final class Summary {
   /// Warns if `HeartbeatHealthy` has been False for five minutes. Shorter periods are ignored,
   /// because timeout tuning resolves most harmful findings within seconds.
   private Optional<Finding> checkLateHeartbeats() {
-    Earlier earlier = Earlier.of(view, "HeartbeatHealthy");
+    PreviousCondition earlier = PreviousCondition.of(view, "HeartbeatHealthy");
     return Optional.of(finding("HeartbeatHealthy"))
         .filter(heartbeats -> heartbeats.status().equals("False"))
         .filter(_ -> earlier.hasStatus("False") && earlier.hasLasted(SELF_HEALING_MAX))
@@ -311,7 +312,8 @@ final class Summary {
         || NO_CERTIFICATE.contains(doing)
         || (fixed && doing == Reason.TUNING)
         // A cluster that was not ready stays so while a rejected step backs off.
-        || (doing == Reason.WAITING_FOR_STORE && Earlier.of(view, "Ready").hasStatus("False"));
+        || (doing == Reason.WAITING_FOR_STORE
+            && PreviousCondition.of(view, "Ready").hasStatus("False"));
   }
 
   private static boolean membersMatchSpec(ClusterView view) {

@@ -55,7 +55,8 @@ final class TakeoverReadyCheck implements ConditionCheck {
                     .map(obstacle -> ReplicatorMessages.translate(view, obstacle.getMessage())),
                 differences.stream())
             .collect(Collectors.joining(". Also, "));
-    if (differences.isPresent() || !obstacles.stream().allMatch(TakeoverReadyCheck::mayBeTransient)) {
+    if (differences.isPresent()
+        || !obstacles.stream().allMatch(TakeoverReadyCheck::mayBeTransient)) {
       return Finding.ofFalse(Reason.TAKEOVER_BLOCKED, message);
     }
     if (!Standbys.checksRemote(view)) {
@@ -79,7 +80,7 @@ final class TakeoverReadyCheck implements ConditionCheck {
   }
 
   private Finding unknownOrBlockedFinding(ClusterView view, String why) {
-    Earlier earlier = Earlier.of(view, type());
+    PreviousCondition earlier = PreviousCondition.of(view, type());
     return earlier.hasStatus("False")
             || (earlier.hasStatus("Unknown") && earlier.hasLasted(UNKNOWN_MAX))
         ? Finding.ofFalse(Reason.TAKEOVER_BLOCKED, why)

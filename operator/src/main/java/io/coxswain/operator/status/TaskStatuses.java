@@ -4,7 +4,7 @@ import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreTaskStatusBuilder;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.view.TaskView;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class TaskStatuses {
   private TaskStatuses() {}
 
-  public static StoreTaskStatus of(TaskAnswer update, Instant now) {
+  public static StoreTaskStatus of(TaskStatusUpdate update, Instant now) {
     TaskView task = update.task();
     Phase phase = update.phase();
     String message = Conditions.truncate(update.message());

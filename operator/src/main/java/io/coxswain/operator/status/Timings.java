@@ -62,7 +62,7 @@ final class Timings {
     ClusterView view = input.view();
     Optional<Tuning> tuning = source.tuning();
     List<TimingStatus.Finding> findings = findings(new PartialFailures(view).mergedWith(tuning));
-    Why why = explain(input, source);
+    ExplainedTiming why = explain(input, source);
     return TimingStatusBuilder.builder()
         .epoch(why.epoch())
         .heartbeatMillis((int) why.timing().heartbeatMillis())
@@ -119,19 +119,20 @@ final class Timings {
         .toList();
   }
 
-  private record Why(
+  private record ExplainedTiming(
       long epoch,
       Timing timing,
       @Nullable String binding,
       @Nullable String reason,
       @Nullable String changedAt) {}
 
-  private static Why explain(StatusInput input, MemberReport source) {
+  private static ExplainedTiming explain(StatusInput input, MemberReport source) {
     long epoch = source.timing().epoch();
     Timing inForce = source.timing().millis();
     String now = Operations.timestamp(input.view().now());
     if (input.outcome() instanceof Outcome.Retimed set) {
-      return new Why(set.epoch(), set.timing(), Binding.FIXED.label(), "set in spec.timing", now);
+      return new ExplainedTiming(
+          set.epoch(), set.timing(), Binding.FIXED.label(), "set in spec.timing", now);
     }
     TimingStatus before = input.view().status().timing();
     Optional<Tuning.Proposal> change =
@@ -142,13 +143,18 @@ final class Timings {
     if (before != null && before.epoch() == epoch) {
       return change
           .filter(last -> hasNewReason(last, before))
-          .map(last -> new Why(epoch, inForce, last.binding(), last.reason(), before.changedAt()))
-          .orElse(new Why(epoch, inForce, before.binding(), before.reason(), before.changedAt()));
+          .map(last ->
+              new ExplainedTiming(
+                  epoch, inForce, last.binding(), last.reason(), before.changedAt()))
+          .orElse(
+              new ExplainedTiming(
+                  epoch, inForce, before.binding(), before.reason(), before.changedAt()));
     }
     if (change.isPresent()) {
-      return new Why(epoch, inForce, change.get().binding(), change.get().reason(), now);
+      return new ExplainedTiming(
+          epoch, inForce, change.get().binding(), change.get().reason(), now);
     }
-    return new Why(
+    return new ExplainedTiming(
         epoch,
         inForce,
         null,

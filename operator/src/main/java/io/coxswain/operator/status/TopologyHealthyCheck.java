@@ -53,7 +53,8 @@ final class TopologyHealthyCheck implements ConditionCheck {
                 .map(nodes -> Finding.ofFalse(Reason.NODE_HOLDS_QUORUM, nodes)))
         .or(() ->
             describeCriticalFailureDomains("zone", voters, all, zone)
-                .map(zones -> Finding.ofFalse(Reason.ZONE_HOLDS_QUORUM, zones + describeTooFewZones(view))))
+                .map(zones ->
+                    Finding.ofFalse(Reason.ZONE_HOLDS_QUORUM, zones + describeTooFewZones(view))))
         .orElseGet(() -> membersSpreadFinding(view, zonesKnown));
   }
 

@@ -59,13 +59,13 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<MemberReport> describe(Endpoint member) {
+  public MemberCallResult<MemberReport> describe(Endpoint member) {
     var request = DescribeRequest.getDefaultInstance();
     return query(member, AdminGrpc.getDescribeMethod(), request, Wire::report);
   }
 
   @Override
-  public Answer<ReadProof> confirmLeader(Endpoint member) {
+  public MemberCallResult<ReadProof> confirmLeader(Endpoint member) {
     return tryCall(() -> {
       ResponseHeader header =
           call(member, deadlines.query(), KVGrpc.getRangeMethod(), ReadProbe.REQUEST).getHeader();
@@ -74,14 +74,14 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<MemberReport> describePeer(Endpoint member) {
-    Answer<MemberReport> answer =
+  public MemberCallResult<MemberReport> describePeer(Endpoint member) {
+    MemberCallResult<MemberReport> answer =
         tryCall(() ->
             Wire.report(
                 AdminGrpc.newBlockingStub(channels.channelFor(member))
                     .withDeadlineAfter(deadlines.query())
                     .describe(DescribeRequest.getDefaultInstance())));
-    if (answer instanceof Answer.Unreachable) {
+    if (answer instanceof MemberCallResult.Unreachable) {
       // Drop the channel, which would back off for up to two minutes although a new pod may already
       // serve this peer URL.
       channels.drop(member);
@@ -90,13 +90,13 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<ReadCoordinationResponse> readSites(Endpoint member) {
+  public MemberCallResult<ReadCoordinationResponse> readSites(Endpoint member) {
     var request = ReadCoordinationRequest.getDefaultInstance();
     return query(member, AdminGrpc.getReadCoordinationMethod(), request, response -> response);
   }
 
   @Override
-  public Answer<Long> updateSites(Endpoint member, SiteRecord changed) {
+  public MemberCallResult<Long> updateSites(Endpoint member, SiteRecord changed) {
     UpdateCoordinationRequest request =
         UpdateCoordinationRequest.newBuilder()
             .setExpectedVersion(changed.version())
@@ -107,7 +107,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Runnable watchLeader(Endpoint member, Consumer<Lead> onLeader, Runnable onLost) {
+  public Runnable watchLeader(Endpoint member, Consumer<LeaderAndTerm> onLeader, Runnable onLost) {
     ManagedChannel channel;
     try {
       channel = channels.channelFor(member);
@@ -119,7 +119,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<MemberReport.Membership> change(
+  public MemberCallResult<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
     var request = Wire.request(expectedMembershipIndex, change);
     return tryCall(() ->
@@ -128,7 +128,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
+  public MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target) {
     var request = TransferLeadershipRequest.newBuilder().setTargetId(target.value()).build();
     return tryCall(() ->
         new MemberId(
@@ -136,7 +136,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
+  public MemberCallResult<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
     return tryCall(() -> {
       update(leader, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.request(policy));
       return policy;
@@ -144,34 +144,34 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
+  public MemberCallResult<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
     var request = Wire.request(expectedEpoch, timing);
     return tryCall(
         () -> update(member, AdminGrpc.getSetTimingMethod(), request).getTiming().getEpoch());
   }
 
   @Override
-  public Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
+  public MemberCallResult<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
     var request = Wire.request(settings);
     return tryCall(() ->
         Wire.settings(update(member, AdminGrpc.getConfigureSpaceMethod(), request).getSettings()));
   }
 
   @Override
-  public Answer<Integer> raiseFeatureLevel(Endpoint member, int level) {
+  public MemberCallResult<Integer> raiseFeatureLevel(Endpoint member, int level) {
     var request = RaiseFeatureLevelRequest.newBuilder().setLevel(level).build();
     return tryCall(
         () -> update(member, AdminGrpc.getRaiseFeatureLevelMethod(), request).getLevel());
   }
 
   @Override
-  public Answer<AuthState> describeAuth(Endpoint member) {
+  public MemberCallResult<AuthState> describeAuth(Endpoint member) {
     var request = DescribeAuthRequest.getDefaultInstance();
     return query(member, AdminGrpc.getDescribeAuthMethod(), request, AuthWire::state);
   }
 
   @Override
-  public Answer<AuthChange> change(Endpoint member, AuthChange change) {
+  public MemberCallResult<AuthChange> change(Endpoint member, AuthChange change) {
     return tryCall(() -> {
       var _ = callWithoutFallback(member, AuthWire.call(change));
       return change;
@@ -188,13 +188,13 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<List<Tenant>> listTenants(Endpoint member) {
+  public MemberCallResult<List<Tenant>> listTenants(Endpoint member) {
     var request = ListTenantsRequest.getDefaultInstance();
     return query(member, AdminGrpc.getListTenantsMethod(), request, TenantWire::tenants);
   }
 
   @Override
-  public Answer<TenantChange> change(Endpoint member, TenantChange change) {
+  public MemberCallResult<TenantChange> change(Endpoint member, TenantChange change) {
     return tryCall(() -> {
       switch (change) {
         case TenantChange.Put(Tenant tenant) ->
@@ -225,7 +225,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     channels.close();
   }
 
-  private <Q extends Message, R extends Message, T> Answer<T> query(
+  private <Q extends Message, R extends Message, T> MemberCallResult<T> query(
       Endpoint member, MethodDescriptor<Q, R> method, Q request, Function<R, T> convert) {
     return tryCall(() -> convert.apply(call(member, deadlines.query(), method, request)));
   }
@@ -257,9 +257,9 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     }
   }
 
-  private static <T> Answer<T> tryCall(Supplier<T> call) {
+  private static <T> MemberCallResult<T> tryCall(Supplier<T> call) {
     try {
-      return new Answer.Answered<>(call.get());
+      return new MemberCallResult.Answered<>(call.get());
     } catch (StatusRuntimeException failure) {
       return Wire.toFailedResult(failure);
     }

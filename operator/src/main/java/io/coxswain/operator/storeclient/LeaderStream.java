@@ -12,17 +12,17 @@ import java.util.function.Consumer;
 
 /// Receives one member's stream of leader changes.
 final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
-  private final Consumer<Lead> onLeader;
+  private final Consumer<LeaderAndTerm> onLeader;
   private final Runnable onLost;
   private volatile boolean stopped;
 
-  private LeaderStream(Consumer<Lead> onLeader, Runnable onLost) {
+  private LeaderStream(Consumer<LeaderAndTerm> onLeader, Runnable onLost) {
     this.onLeader = onLeader;
     this.onLost = onLost;
   }
 
   /// @return an action that cancels the stream
-  static Runnable open(Channel member, Consumer<Lead> onLeader, Runnable onLost) {
+  static Runnable open(Channel member, Consumer<LeaderAndTerm> onLeader, Runnable onLost) {
     LeaderStream stream = new LeaderStream(onLeader, onLost);
     ClientCall<WatchLeaderRequest, WatchLeaderResponse> call =
         member.newCall(AdminGrpc.getWatchLeaderMethod(), CallOptions.DEFAULT);
@@ -36,7 +36,7 @@ final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
   @Override
   public void onNext(WatchLeaderResponse notice) {
     if (!stopped) {
-      onLeader.accept(new Lead(notice.getTerm(), new MemberId(notice.getLeaderId())));
+      onLeader.accept(new LeaderAndTerm(notice.getTerm(), new MemberId(notice.getLeaderId())));
     }
   }
 

@@ -17,20 +17,20 @@ public interface StoreAdmin extends AutoCloseable {
   StoreAdmin forElectionTimeout(long electionMillis);
 
   /// Fetches the member's report on itself and its peers.
-  Answer<MemberReport> describe(Endpoint member);
+  MemberCallResult<MemberReport> describe(Endpoint member);
 
   /// Performs a linearizable read on the member, which proves that its leader still has a quorum.
-  Answer<ReadProof> confirmLeader(Endpoint member);
+  MemberCallResult<ReadProof> confirmLeader(Endpoint member);
 
   /// Like [#describe], but calls the peer port, which serves this request only if the member
   /// belongs to a site.
-  Answer<MemberReport> describePeer(Endpoint member);
+  MemberCallResult<MemberReport> describePeer(Endpoint member);
 
   /// A linearizable read of the sites' record. It proves the same as [#confirmLeader], and a tie-breaker serves it too.
-  Answer<ReadCoordinationResponse> readSites(Endpoint member);
+  MemberCallResult<ReadCoordinationResponse> readSites(Endpoint member);
 
   /// Replaces the sites' record if its version is current, and returns the new version.
-  Answer<Long> updateSites(Endpoint member, SiteRecord changed);
+  MemberCallResult<Long> updateSites(Endpoint member, SiteRecord changed);
 
   /// Watches the member's view of the leader, until the watch is cancelled or the connection is
   /// lost. It does not block.
@@ -39,45 +39,45 @@ public interface StoreAdmin extends AutoCloseable {
   ///     and must not block
   /// @param onLost called once if the connection is lost or cannot be established
   /// @return an action that cancels the watch
-  Runnable watchLeader(Endpoint member, Consumer<Lead> onLeader, Runnable onLost);
+  Runnable watchLeader(Endpoint member, Consumer<LeaderAndTerm> onLeader, Runnable onLost);
 
   /// Changes the membership if its index is still the expected one and the leader's safety checks
-  /// pass. Returns the new member list. After [Answer.Unreachable] the change may have been
+  /// pass. Returns the new member list. After [MemberCallResult.Unreachable] the change may have been
   /// applied.
-  Answer<MemberReport.Membership> change(
+  MemberCallResult<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change);
 
   /// Transfers leadership to a voter, and returns once that voter is the leader.
-  Answer<MemberId> transferLeadership(Endpoint leader, MemberId target);
+  MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target);
 
   /// Sets the timeouts if the current epoch is still the expected one. Returns the new epoch.
-  Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing);
+  MemberCallResult<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing);
 
   /// Sets the leader's timeout tuning policy, and returns it.
-  Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy);
+  MemberCallResult<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy);
 
   /// Sets the member's quota and retention without a restart. Returns the resulting settings.
-  Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings);
+  MemberCallResult<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings);
 
   /// Raises the cluster's feature level, which cannot be undone. Returns the level in force afterwards.
-  Answer<Integer> raiseFeatureLevel(Endpoint member, int level);
+  MemberCallResult<Integer> raiseFeatureLevel(Endpoint member, int level);
 
   /// Tells a member that the others have a working leader, so that it closes its client connections if it is sick. It does not block, and
   /// ignores failures: older members lack the call, and the next reconcile repeats it.
   void drainClients(Endpoint member);
 
   /// All users and roles.
-  Answer<AuthState> describeAuth(Endpoint member);
+  MemberCallResult<AuthState> describeAuth(Endpoint member);
 
-  /// Changes users or roles, and returns the change. After [Answer.Unreachable] it may have been
+  /// Changes users or roles, and returns the change. After [MemberCallResult.Unreachable] it may have been
   /// applied.
-  Answer<AuthChange> change(Endpoint member, AuthChange change);
+  MemberCallResult<AuthChange> change(Endpoint member, AuthChange change);
 
   /// All tenants.
-  Answer<List<Tenant>> listTenants(Endpoint member);
+  MemberCallResult<List<Tenant>> listTenants(Endpoint member);
 
-  /// Changes a tenant, and returns the change. After [Answer.Unreachable] it may have been applied.
-  Answer<TenantChange> change(Endpoint member, TenantChange change);
+  /// Changes a tenant, and returns the change. After [MemberCallResult.Unreachable] it may have been applied.
+  MemberCallResult<TenantChange> change(Endpoint member, TenantChange change);
 
   @Override
   void close();

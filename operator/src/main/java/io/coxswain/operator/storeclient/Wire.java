@@ -218,16 +218,18 @@ final class Wire {
         .build();
   }
 
-  /// Maps a gRPC failure to an [Answer].
-  static <T> Answer<T> toFailedResult(StatusRuntimeException failure) {
+  /// Maps a gRPC failure to an [MemberCallResult].
+  static <T> MemberCallResult<T> toFailedResult(StatusRuntimeException failure) {
     Status status = failure.getStatus();
     String why = describe(status);
     return switch (status.getCode()) {
-      case ABORTED -> new Answer.Refused<>(Answer.Refusal.STALE, why);
-      case FAILED_PRECONDITION -> new Answer.Refused<>(Answer.Refusal.NOT_NOW, why);
-      case UNIMPLEMENTED -> new Answer.Refused<>(Answer.Refusal.UNSUPPORTED, why);
+      case ABORTED -> new MemberCallResult.Refused<>(MemberCallResult.Refusal.STALE, why);
+      case FAILED_PRECONDITION ->
+          new MemberCallResult.Refused<>(MemberCallResult.Refusal.NOT_NOW, why);
+      case UNIMPLEMENTED ->
+          new MemberCallResult.Refused<>(MemberCallResult.Refusal.UNSUPPORTED, why);
       case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, INTERNAL ->
-          new Answer.Unreachable<>(why);
+          new MemberCallResult.Unreachable<>(why);
       case OK,
           INVALID_ARGUMENT,
           NOT_FOUND,
@@ -237,7 +239,7 @@ final class Wire {
           OUT_OF_RANGE,
           DATA_LOSS,
           UNAUTHENTICATED ->
-          new Answer.Refused<>(Answer.Refusal.OTHER, why);
+          new MemberCallResult.Refused<>(MemberCallResult.Refusal.OTHER, why);
     };
   }
 

@@ -7,7 +7,7 @@ import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
-import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.TaskView;
@@ -25,7 +25,8 @@ public final class CarryOutTask implements Rule {
               case TaskVerdict.Begin(Begun begun, String message) ->
                   Optional.of(
                       new Decision.Act(
-                          new Step.BeginTask(new TaskAnswer(task, Phase.RUNNING, begun, message)),
+                          new Step.BeginTask(
+                              new TaskStatusUpdate(task, Phase.RUNNING, begun, message)),
                           Reason.TASK_IN_PROGRESS,
                           "StoreTask %s: %s".formatted(task.name(), message)));
               case TaskVerdict.Next(Decision decision) -> Optional.of(decision);
@@ -37,7 +38,7 @@ public final class CarryOutTask implements Rule {
   ///
   /// @param decision the decision to report on the current task: its own step or wait, or whatever
   ///     preempts it. Other tasks report their own wait, or that they are queued.
-  public static List<TaskAnswer> statuses(Situation situation, Decision decision) {
+  public static List<TaskStatusUpdate> statuses(Situation situation, Decision decision) {
     Optional<TaskView> current = currentTask(situation);
     return situation.view().tasks().orElse(List.of()).stream()
         .filter(task -> !isTaskStart(decision, task))
@@ -53,21 +54,23 @@ public final class CarryOutTask implements Rule {
         .toList();
   }
 
-  private static TaskAnswer status(
+  private static TaskStatusUpdate status(
       Situation situation, TaskView task, boolean isCurrent, String waitsFor) {
     Begun begun = task.status().begun();
     Phase phase = begun == null ? Phase.WAITING : Phase.RUNNING;
     return switch (evaluateTask(situation, task)) {
       case TaskVerdict.End(Phase last, String message) ->
-          new TaskAnswer(task, last, begun, message);
+          new TaskStatusUpdate(task, last, begun, message);
       case TaskVerdict.Next(Decision.Wait wait) when !isCurrent ->
-          new TaskAnswer(task, phase, begun, wait.message());
-      case TaskVerdict.Next _, TaskVerdict.Begin _ -> new TaskAnswer(task, phase, begun, waitsFor);
+          new TaskStatusUpdate(task, phase, begun, wait.message());
+      case TaskVerdict.Next _, TaskVerdict.Begin _ ->
+          new TaskStatusUpdate(task, phase, begun, waitsFor);
     };
   }
 
   private static boolean isTaskStart(Decision decision, TaskView task) {
-    return decision instanceof Decision.Act(Step.BeginTask(TaskAnswer answer), Reason _, String _)
+    return decision
+            instanceof Decision.Act(Step.BeginTask(TaskStatusUpdate answer), Reason _, String _)
         && answer.task().equals(task);
   }
 
@@ -83,8 +86,8 @@ public final class CarryOutTask implements Rule {
                 .findFirst())
         .or(() ->
             tasks.stream()
-                .filter(
-                    task -> evaluateTask(situation, task) instanceof TaskVerdict.Next(Decision.Act _))
+                .filter(task ->
+                    evaluateTask(situation, task) instanceof TaskVerdict.Next(Decision.Act _))
                 .findFirst())
         .or(() ->
             tasks.stream()
@@ -113,7 +116,7 @@ public final class CarryOutTask implements Rule {
     if (!task.problems().isEmpty()) {
       return new TaskVerdict.End(unfinished, String.join("; ", task.problems()));
     }
-    TaskAct act = TaskAct.of(task);
+    TaskOperation act = TaskOperation.of(task);
     ClusterView view = situation.view();
     TaskVerdict verdict =
         begun == null

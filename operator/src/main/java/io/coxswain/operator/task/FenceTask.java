@@ -12,7 +12,7 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
 /// Resolves a conflict of two primaries in favor of the other cluster.
-record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskAct {
+record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskOperation {
 
   @Override
   public TaskVerdict begin(Situation situation) {
@@ -27,7 +27,9 @@ record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskAct {
     if (ReplicatorRequest.replicatorReport(view).isEmpty()) {
       return ReplicatorRequest.awaitReplicator(view);
     }
-    return takeoverReport(view).filter(found -> found.getState() == PairState.TWO_PRIMARIES).isPresent()
+    return takeoverReport(view)
+            .filter(found -> found.getState() == PairState.TWO_PRIMARIES)
+            .isPresent()
         ? new TaskVerdict.Begin(
             StoreTaskStatusBegunBuilder.builder().at(Operations.timestamp(view.now())).build(),
             "fencing this cluster")

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// Requests one attempt to switch over from etcd. The importer completes the attempt even if the
 /// operator stops or the task is deleted.
-record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements TaskAct {
+record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements TaskOperation {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
@@ -31,7 +31,8 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements 
     }
     int needed = Boolean.TRUE.equals(spec.allowFewerMembers()) ? 1 : view.spec().wantedReplicas();
     return situation.health().filter(health -> health.healthyCount() >= needed).isEmpty()
-        ? TaskVerdict.waitBecause("the switchover is waiting for %d healthy voters".formatted(needed))
+        ? TaskVerdict.waitBecause(
+            "the switchover is waiting for %d healthy voters".formatted(needed))
         : new TaskVerdict.Begin(
             StoreTaskStatusBegunBuilder.builder().at(Operations.timestamp(view.now())).build(),
             "switching over from etcd");
@@ -63,7 +64,7 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements 
         .<TaskVerdict>map(address ->
             new TaskVerdict.Next(
                 new Decision.Act(
-                    new Step.OrderSwitch(address, uid),
+                    new Step.RequestSwitchover(address, uid),
                     Reason.IMPORTING,
                     "requesting the switchover from the importer")))
         .orElseGet(() -> TaskVerdict.waitBecause("the importer is switching over"));

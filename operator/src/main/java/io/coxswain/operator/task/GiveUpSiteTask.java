@@ -28,7 +28,8 @@ record GiveUpSiteTask(String site) implements SiteTask {
     if (!isGivenUp(record)) {
       return rejectionReasonIfHealthy(situation)
           .<TaskVerdict>map(why -> new TaskVerdict.End(Phase.FAILED, why))
-          .orElseGet(() -> SiteTask.planRecordUpdate(markGivenUp(record), "giving up site " + site));
+          .orElseGet(
+              () -> SiteTask.planRecordUpdate(markGivenUp(record), "giving up site " + site));
     }
     String ownerless =
         record.content().getOwner().equals(site)

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /// Transfers leadership, but only within the Raft term in which the task started. In a later term
 /// an election has already happened, and another transfer would repeat the request.
-record MoveLeaderTask(MoveLeader spec) implements TaskAct {
+record MoveLeaderTask(MoveLeader spec) implements TaskOperation {
   private static final String NO_LEADER =
       "the leader transfer is waiting for the cluster to have a confirmed leader";
 
@@ -41,10 +41,11 @@ record MoveLeaderTask(MoveLeader spec) implements TaskAct {
 
   /// The task's result if the named member is unknown, already leads or would not keep leadership;
   /// otherwise empty.
-  private static Optional<TaskVerdict> checkTarget(Situation situation, LeaderView leader, String to) {
+  private static Optional<TaskVerdict> checkTarget(
+      Situation situation, LeaderView leader, String to) {
     MemberReport.Listed member = situation.members().get(to);
     if (member == null) {
-      return TaskAct.rejectIfNotMember(situation, to);
+      return TaskOperation.rejectIfNotMember(situation, to);
     }
     if (leader.pod().equals(to)) {
       return Optional.of(new TaskVerdict.End(Phase.SUCCEEDED, to + " is already the leader"));

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// Requests a promotion from the replicator. A replicator that has restarted gets the request again, unless the cluster has been promoted
 /// since the task started: the other site may have taken over again in the meantime.
-record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
+record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperation {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
@@ -46,7 +46,8 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskAct {
       return Optional.empty();
     }
     if (!SpecDifferences.areKnown(view)) {
-      return Optional.of(TaskVerdict.waitBecause("waiting for the leader to list its users and limits"));
+      return Optional.of(
+          TaskVerdict.waitBecause("waiting for the leader to list its users and limits"));
     }
     return SpecDifferences.describe(view)
         .map(differences ->

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /// with the most up-to-date log. The responding members must be too few for a quorum. Every
 /// unresponsive voter must be known not to serve, because it could otherwise serve clients
 /// alongside the survivor.
-record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
+record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperation {
   /// A healthy member responds within this time after it starts.
   private static final Duration START_MAX = Duration.ofMinutes(1);
 
@@ -139,7 +139,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskAct {
                             .formatted(pod, report.clusterId()))));
   }
 
-  private static Stream<MemberReport.Listed> membersInOtherSites(ClusterView view, MemberReport survivor) {
+  private static Stream<MemberReport.Listed> membersInOtherSites(
+      ClusterView view, MemberReport survivor) {
     return survivor.membership().members().stream()
         .filter(member ->
             view.site().isPresent()

@@ -24,7 +24,7 @@ import java.util.Optional;
 /// [io.coxswain.operator.plan.membership.FinishRemoval] deletes its PVC and pod, and
 /// [io.coxswain.operator.plan.membership.ScaleByOne] adds a new member. The task records the old member's ID,
 /// which is never reused, so it cannot remove the replacement.
-record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
+record ReplaceMemberTask(ReplaceMember spec) implements TaskOperation {
   /// With fewer voters, only one copy would remain while the new member catches up.
   private static final int VOTERS_MIN = 3;
 
@@ -39,7 +39,7 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskAct {
     if (situation.health().isEmpty()) {
       return TaskVerdict.waitBecause(NO_LEADER);
     }
-    Optional<TaskVerdict> rejection = TaskAct.rejectIfNotMember(situation, pod);
+    Optional<TaskVerdict> rejection = TaskOperation.rejectIfNotMember(situation, pod);
     if (rejection.isPresent()) {
       return rejection.get();
     }

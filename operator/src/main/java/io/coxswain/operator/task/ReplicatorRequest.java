@@ -45,7 +45,8 @@ record ReplicatorRequest(String name, String operation) {
       case SUCCEEDED -> new TaskVerdict.End(Phase.SUCCEEDED, message);
       case FAILED -> new TaskVerdict.End(Phase.FAILED, message);
       case RUNNING, UNRECOGNIZED ->
-          TaskVerdict.waitBecause(message.isEmpty() ? "the %s is running".formatted(operation) : message);
+          TaskVerdict.waitBecause(
+              message.isEmpty() ? "the %s is running".formatted(operation) : message);
     };
   }
 
@@ -56,7 +57,7 @@ record ReplicatorRequest(String name, String operation) {
         .<TaskVerdict>map(address ->
             new TaskVerdict.Next(
                 new Decision.Act(
-                    new Step.OrderSwitch(address, name),
+                    new Step.RequestSwitchover(address, name),
                     Reason.TASK_IN_PROGRESS,
                     "requesting the %s from the replicator".formatted(operation))))
         .orElseGet(() -> awaitReplicator(view));

@@ -22,21 +22,22 @@ import java.util.TreeMap;
 
 /// Performs a rolling restart ([Restarts]). The task records the pods' UIDs at its start and
 /// restarts only those, so no member restarts twice.
-record RestartTask(Restart spec) implements TaskAct {
+record RestartTask(Restart spec) implements TaskOperation {
   private static final String WHY = "as requested by a StoreTask";
 
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
     if (view.membership().isEmpty()) {
-      return TaskVerdict.waitBecause("the restart is waiting for the cluster to have a confirmed leader");
+      return TaskVerdict.waitBecause(
+          "the restart is waiting for the cluster to have a confirmed leader");
     }
     List<String> names =
         Objects.requireNonNullElseGet(
             spec.members(), () -> List.copyOf(situation.members().keySet()));
     Optional<TaskVerdict> rejection =
         names.stream()
-            .flatMap(name -> TaskAct.rejectIfNotMember(situation, name).stream())
+            .flatMap(name -> TaskOperation.rejectIfNotMember(situation, name).stream())
             .findFirst();
     if (rejection.isPresent()) {
       return rejection.get();

@@ -30,7 +30,7 @@ import java.util.Optional;
 /// Restores a cluster in place. The task starts only after the backup is staged, so a restore that
 /// cannot work is rejected before any member stops. The rule `RestoreFirstMember` then swaps the
 /// data.
-record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
+record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
@@ -51,7 +51,8 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
     }
     Optional<String> terminating = TerminatingVolumes.reasonNotToStopAll(view);
     if (terminating.isPresent()) {
-      return TaskVerdict.waitBecause(terminating.get() + "; the restore waits until that PVC is gone");
+      return TaskVerdict.waitBecause(
+          terminating.get() + "; the restore waits until that PVC is gone");
     }
     return switch (RestoreSource.of(view, spec)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
@@ -110,7 +111,8 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskAct {
     }
     // Wait for an earlier restore to take effect, because staging would delete its staged data.
     if (Restores.restoreAwaitingActivation(view).isPresent() && member.get().restarts() == 0) {
-      return TaskVerdict.waitBecause("waiting for %s to start from the previous restore".formatted(first));
+      return TaskVerdict.waitBecause(
+          "waiting for %s to start from the previous restore".formatted(first));
     }
     return new TaskVerdict.Next(
         new Decision.Act(

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// A StoreTask that changes the sites' record. It needs a quorum, so it can succeed on only one side of a partition.
-sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipTask, EndTurnTask {
+sealed interface SiteTask extends TaskOperation
+    permits GiveUpSiteTask, TakeOwnershipTask, EndTurnTask {
   /// Why the task is rejected; empty if it may start.
   Optional<String> rejectionReason(Situation situation, SiteRecord record);
 

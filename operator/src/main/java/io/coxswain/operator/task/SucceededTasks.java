@@ -32,7 +32,8 @@ public final class SucceededTasks implements Rule {
 
   @Override
   public Optional<Decision> evaluate(Situation situation) {
-    return planAnnotationUpdate(situation.view(), recordedLines(situation.view())).map(Decision.class::cast);
+    return planAnnotationUpdate(situation.view(), recordedLines(situation.view()))
+        .map(Decision.class::cast);
   }
 
   /// The next step that records a task which has just succeeded; empty if it is recorded or harmless.
@@ -91,7 +92,8 @@ public final class SucceededTasks implements Rule {
     return view.volumes().values().stream().flatMap(volume -> volume.succeededTasks().stream());
   }
 
-  private static Optional<Decision.Act> planAnnotationUpdate(ClusterView view, Stream<String> lines) {
+  private static Optional<Decision.Act> planAnnotationUpdate(
+      ClusterView view, Stream<String> lines) {
     List<String> newest =
         lines.distinct().sorted(Comparator.reverseOrder()).limit(KEPT_MAX).toList();
     return view.volumes().values().stream()

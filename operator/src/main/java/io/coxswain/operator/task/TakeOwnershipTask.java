@@ -41,6 +41,7 @@ record TakeOwnershipTask(StoreTaskSpec.TakeOwnership spec) implements SiteTask {
     String site = Sites.name(situation.view());
     return record.content().getOwner().equals(site)
         ? new TaskVerdict.End(Phase.SUCCEEDED, "site %s is the owner".formatted(site))
-        : SiteTask.planRecordUpdate(record.withOwner(site), "making site %s the owner".formatted(site));
+        : SiteTask.planRecordUpdate(
+            record.withOwner(site), "making site %s the owner".formatted(site));
   }
 }

@@ -1,6 +1,6 @@
 /// **task — plans the one-time operations that StoreTasks request.**
 ///
-/// Job: decide whether a task may start, what its next step is, and what its status says. Each kind of task is one [TaskAct].
+/// Job: decide whether a task may start, what its next step is, and what its status says. Each kind of task is one [TaskOperation].
 /// May use: `decision` and everything that it may use, and `operation`.
 /// Must not use: clients, clocks or threads (an architecture test checks this).
 /// Used by: `plan`.

@@ -62,7 +62,9 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
           "the limits are not in force yet: they are applied after the switchover from etcd");
     }
     boolean tooOld =
-        FeatureLevels.supportedLevel(view).filter(level -> level < Tenant.FEATURE_LEVEL).isPresent();
+        FeatureLevels.supportedLevel(view)
+            .filter(level -> level < Tenant.FEATURE_LEVEL)
+            .isPresent();
     return FeatureLevels.activeLevel(view)
         .filter(level -> level < Tenant.FEATURE_LEVEL)
         .map(_ ->

@@ -71,7 +71,7 @@ public final class InheritedUsers {
   }
 
   private static boolean losesPermissions(UserSpec user, AuthState store) {
-    List<Permission> wanted = Rights.of(user);
+    List<Permission> wanted = RolePermissions.of(user);
     boolean keepsAll =
         store
             .roles()

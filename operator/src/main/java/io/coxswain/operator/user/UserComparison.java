@@ -166,7 +166,7 @@ final class UserComparison {
     if (user.name().equals(UserSpec.ROOT)) {
       ensureRootUser(changes);
     }
-    addPermissionChanges(role, Rights.of(user), changes);
+    addPermissionChanges(role, RolePermissions.of(user), changes);
     if (!store.users().containsKey(login.username())) {
       changes.add(new AuthChange.AddUser(login.username(), login.password()));
     }

@@ -58,7 +58,9 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
 
   /// The current pod of this kind: one that is neither terminating nor finished.
   public Optional<AuxiliaryPodView> activePod(AuxiliaryPod kind) {
-    return podsOfKind(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
+    return podsOfKind(kind)
+        .filter(found -> !found.pod().deleting() && !found.hasEnded())
+        .findFirst();
   }
 
   /// Explains why the current pod of this kind does not respond.

@@ -24,13 +24,13 @@ import java.util.Set;
 /// @param auth the users and roles as last read; empty if they were never read
 /// @param passwords passwords that have yet to be stored in Secrets, by user name in the spec
 public record ClusterMemory(
-    Optional<Steady> votersHealthy,
+    Optional<HealthyPeriod> votersHealthy,
     boolean leaderMissed,
     Map<String, Long> silentSinceMillis,
     Optional<CaughtUp> caughtUp,
     Map<String, Refusal> refused,
     Map<ObjectView.Key, String> applied,
-    Optional<SeenAuth> auth,
+    Optional<CachedAuth> auth,
     Map<String, Credentials> passwords) {
   /// The state before the first observation.
   public static final ClusterMemory EMPTY =
@@ -54,8 +54,8 @@ public record ClusterMemory(
   /// A period during which all voters have been healthy.
   ///
   /// @param starts the value of [ClusterView#voterIncarnations] during the period
-  public record Steady(Set<String> starts, long sinceMillis) {
-    public Steady {
+  public record HealthyPeriod(Set<String> starts, long sinceMillis) {
+    public HealthyPeriod {
       starts = Set.copyOf(starts);
     }
   }
@@ -65,7 +65,7 @@ public record ClusterMemory(
 
   /// Cached users and roles. The cluster ID is included because another cluster can have the same
   /// auth revision.
-  public record SeenAuth(MemberId clusterId, AuthState state) {}
+  public record CachedAuth(MemberId clusterId, AuthState state) {}
 
   /// A refused step: the reason, the number of consecutive refusals, and the time and spec
   /// generation of the last one.

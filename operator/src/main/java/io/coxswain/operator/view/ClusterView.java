@@ -4,8 +4,8 @@ import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthState;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public record ClusterView(
     Map<String, SecretView> secrets,
     CertificateSources sources,
     Map<ObjectView.Key, String> unreadable,
-    SortedMap<String, Answer<MemberReport>> answers,
+    SortedMap<String, MemberCallResult<MemberReport>> answers,
     Optional<LeaderView> leader,
     ClusterMemory memory,
     AuxiliaryView helpers,
@@ -179,7 +179,7 @@ public record ClusterView(
 
   /// The status reported by a pod's member; empty if it did not respond.
   public Optional<MemberReport> report(String pod) {
-    return Optional.ofNullable(answers.get(pod)).flatMap(Answer::response);
+    return Optional.ofNullable(answers.get(pod)).flatMap(MemberCallResult::response);
   }
 
   /// The survivor's report from before a quorum recovery. Empty if the survivor did not respond or
@@ -223,7 +223,7 @@ public record ClusterView(
   public Optional<AuthState> lastKnownAuth() {
     return leader
         .flatMap(LeaderView::auth)
-        .or(() -> memory.auth().map(ClusterMemory.SeenAuth::state));
+        .or(() -> memory.auth().map(ClusterMemory.CachedAuth::state));
   }
 
   /// Whether a pod's member has been unresponsive for at least `duration`.

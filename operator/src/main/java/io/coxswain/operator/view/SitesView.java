@@ -1,7 +1,7 @@
 package io.coxswain.operator.view;
 
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SiteRecord;
@@ -20,7 +20,7 @@ import java.util.Optional;
 ///     latest change
 public record SitesView(
     Optional<SiteRecord> record,
-    Map<String, Answer<MemberReport>> answers,
+    Map<String, MemberCallResult<MemberReport>> answers,
     Optional<Endpoint> remoteLeader,
     boolean usedJoinSecret,
     Optional<Integer> minAvailable) {
@@ -32,8 +32,8 @@ public record SitesView(
     answers = Map.copyOf(answers);
   }
 
-  public Answer<MemberReport> responseAt(String peerUrl) {
-    return answers.getOrDefault(peerUrl, new Answer.NotAsked<>("it was not queried"));
+  public MemberCallResult<MemberReport> responseAt(String peerUrl) {
+    return answers.getOrDefault(peerUrl, new MemberCallResult.NotAsked<>("it was not queried"));
   }
 
   /// Empty if the member did not respond at a peer URL.

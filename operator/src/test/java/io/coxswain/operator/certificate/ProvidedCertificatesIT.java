@@ -96,7 +96,8 @@ class ProvidedCertificatesIT {
     SecretView renewed = leaf(company);
     provide("mine", renewed);
     assertThat(condition("CertificatesReady").reason()).isEqualTo("CertificatesValid");
-    assertThat(secret("config-server-tls").keyedCertificate()).isEqualTo(renewed.keyedCertificate());
+    assertThat(secret("config-server-tls").keyedCertificate())
+        .isEqualTo(renewed.keyedCertificate());
   }
 
   @Test

@@ -29,8 +29,8 @@ import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.resource.VolumeMark;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.BackupView;
@@ -90,11 +90,11 @@ class AccessTest {
     }
     needed.removeIf(right -> right.endsWith("/nodes") || right.endsWith("/persistentvolumes"));
     // What JOSDK's informers do.
-    for (Rights.Kind kind : Rights.WATCHED) {
+    for (RbacPermissions.Kind kind : RbacPermissions.WATCHED) {
       needed.add("list %s/%s".formatted(kind.group(), kind.resource()));
       needed.add("watch %s/%s".formatted(kind.group(), kind.resource()));
     }
-    needed.add("watch /" + Rights.VOLUMES.resource());
+    needed.add("watch /" + RbacPermissions.VOLUMES.resource());
     // What RequestFeed's informers do.
     needed.addAll(List.of("watch coxswain.dev/storetasks", "watch coxswain.dev/storebackups"));
     // An object that server-side apply makes anew is also a creation.
@@ -258,7 +258,8 @@ class AccessTest {
 
       assertThat(readEverything(client).answers())
           .containsExactly(
-              Map.entry("config-0", new Answer.NotAsked<>("it is stopping for a restore")));
+              Map.entry(
+                  "config-0", new MemberCallResult.NotAsked<>("it is stopping for a restore")));
     }
   }
 
@@ -276,7 +277,8 @@ class AccessTest {
               client,
               nodes,
               new MemberPoll(store, Runnable::run),
-              new KubernetesObserver.Words("hash", _ -> new GenesisView(List.of(), false, false)),
+              new KubernetesObserver.ObjectFormats(
+                  "hash", _ -> new GenesisView(List.of(), false, false)),
               Clock.systemUTC(),
               () -> 0,
               Platform.UPSTREAM);

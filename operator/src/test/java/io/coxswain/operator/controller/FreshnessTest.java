@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FreshnessTest {
-  private static final Decision REST = new Decision.Rest("nothing to change");
+  private static final Decision REST = new Decision.Converged("nothing to change");
   private static final Decision WAIT =
       new Decision.Wait(Reason.WAITING_FOR_STORE, "no leader", Duration.ofSeconds(1));
 

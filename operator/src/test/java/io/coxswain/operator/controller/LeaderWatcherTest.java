@@ -6,7 +6,7 @@ import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.Endpoint;
-import io.coxswain.operator.storeclient.Lead;
+import io.coxswain.operator.storeclient.LeaderAndTerm;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.ClusterNames;
 import java.time.Duration;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 /// One cluster of one member.
 class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener {
   private final List<String> heard = new ArrayList<>();
-  private final List<Consumer<Lead>> calls = new ArrayList<>();
+  private final List<Consumer<LeaderAndTerm>> calls = new ArrayList<>();
   private final List<Runnable> losses = new ArrayList<>();
   private final ModelCluster cluster = ModelCluster.atRest(1);
   private final LeaderWatcher pulse = new LeaderWatcher(this, this, () -> cluster.upMillis);
-  private Lead known;
+  private LeaderAndTerm known;
 
   @Override
-  public Runnable watchLeader(Endpoint member, Consumer<Lead> told, Runnable lost) {
+  public Runnable watchLeader(Endpoint member, Consumer<LeaderAndTerm> told, Runnable lost) {
     calls.add(told);
     losses.add(lost);
     return () -> heard.add("stopped");
@@ -45,7 +45,7 @@ class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener
   @BeforeEach
   void call() {
     new ModelWorld(cluster).pass();
-    known = new Lead(cluster.term, cluster.leader.orElseThrow());
+    known = new LeaderAndTerm(cluster.term, cluster.leader.orElseThrow());
     pulse.watch(ModelViews.of(cluster));
     pulse.renewWatches();
     calls.getFirst().accept(known);
@@ -54,11 +54,11 @@ class LeaderWatcherTest implements LeaderWatcher.Members, LeaderWatcher.Listener
 
   @Test
   void anotherLeaderWakesThePass() {
-    Lead none = new Lead(cluster.term + 1, new MemberId(0));
+    LeaderAndTerm none = new LeaderAndTerm(cluster.term + 1, new MemberId(0));
     calls.getFirst().accept(none);
     calls.getFirst().accept(none);
     assertThat(heard).containsExactly("woken");
-    calls.getFirst().accept(new Lead(cluster.term + 1, known.leader()));
+    calls.getFirst().accept(new LeaderAndTerm(cluster.term + 1, known.leader()));
     assertThat(heard).containsExactly("woken", "woken");
   }
 

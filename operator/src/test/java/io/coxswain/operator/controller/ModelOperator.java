@@ -98,7 +98,8 @@ public final class ModelOperator {
     try (var _ = MDC.putCloseable(SILENT, SILENT)) {
       Duration asked = pass.run(cluster.names).orElseThrow().requeueAfter();
       // The jitter of an idle cluster does not follow the seed.
-      requeueAfter = decision.orElseThrow() instanceof Decision.Rest ? PollInterval.USUAL : asked;
+      requeueAfter =
+          decision.orElseThrow() instanceof Decision.Converged ? PollInterval.USUAL : asked;
     } catch (KubernetesClientException _) {
       // The controller retries a failed reconcile.
     } catch (ModelWire.Died _) {

@@ -31,7 +31,10 @@ class RequestFeedTest {
       new RequestFeed<>(
           client,
           new RequestFeed.Source<>(
-              UntypedStoreTask.class, Optional.of("demo"), StoreTaskWatch::viewIfUnfinished, this::list),
+              UntypedStoreTask.class,
+              Optional.of("demo"),
+              StoreTaskWatch::viewIfUnfinished,
+              this::list),
           task -> opened.add(task.name()),
           () -> upMillis);
 

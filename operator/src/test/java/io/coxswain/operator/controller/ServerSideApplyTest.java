@@ -390,7 +390,7 @@ class ServerSideApplyTest {
     ClusterView seen = observer.observe(NAMES, _ -> memory).orElseThrow();
     StoreClusterStatus born =
         StatusAssembler.assemble(
-            seen, new Decision.Rest("nothing"), new Outcome.Latched(NAMES.pods(3), VERSION));
+            seen, new Decision.Converged("nothing"), new Outcome.Latched(NAMES.pods(3), VERSION));
     return seen.with()
         .spec(SPEC)
         .specProblems(List.of())

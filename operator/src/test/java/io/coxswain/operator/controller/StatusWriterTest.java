@@ -11,7 +11,7 @@ class StatusWriterTest {
 
   @Test
   void aSteadyClusterIsWrittenAtMostTenTimesAnHour() {
-    StatusWriter.Ledger ledger = new StatusWriter.Ledger();
+    StatusWriter.StatusRateLimiter ledger = new StatusWriter.StatusRateLimiter();
     Random random = new Random(1);
     for (int hour = 0; hour < 5; hour++) {
       int written = 0;
@@ -26,7 +26,7 @@ class StatusWriterTest {
 
   @Test
   void whatAPersonActsOnIsWrittenAtOnce() {
-    StatusWriter.Ledger ledger = new StatusWriter.Ledger();
+    StatusWriter.StatusRateLimiter ledger = new StatusWriter.StatusRateLimiter();
     assertThat(ledger.tryAcquire(StatusChange.MEANINGFUL, 0)).isTrue();
     assertThat(ledger.tryAcquire(StatusChange.MEANINGFUL, 1)).isTrue();
     assertThat(ledger.tryAcquire(StatusChange.NONE, 2)).isFalse();

@@ -62,7 +62,10 @@ class ReasonTest {
         .map(reason ->
             "| `%s` | %s | %s | %s |"
                 .formatted(
-                    reason.pascalCase(), reason.scopeLabel(), reason.meaning(), reason.nextAction()))
+                    reason.pascalCase(),
+                    reason.scopeLabel(),
+                    reason.meaning(),
+                    reason.nextAction()))
         .collect(Collectors.joining("\n"));
   }
 

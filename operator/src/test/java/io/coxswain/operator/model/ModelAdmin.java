@@ -2,11 +2,11 @@ package io.coxswain.operator.model;
 
 import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.operator.status.Outcome;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Endpoint;
-import io.coxswain.operator.storeclient.Lead;
+import io.coxswain.operator.storeclient.LeaderAndTerm;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -32,17 +32,17 @@ public class ModelAdmin implements StoreAdmin {
     this.cluster = cluster;
   }
 
-  private static <T> Answer<T> answer(Optional<T> value) {
+  private static <T> MemberCallResult<T> answer(Optional<T> value) {
     return value
-        .<Answer<T>>map(Answer.Answered::new)
-        .orElseGet(() -> new Answer.Unreachable<>("connection refused"));
+        .<MemberCallResult<T>>map(MemberCallResult.Answered::new)
+        .orElseGet(() -> new MemberCallResult.Unreachable<>("connection refused"));
   }
 
-  private <T> Answer<T> write(Supplier<Outcome> change, T response) {
+  private <T> MemberCallResult<T> write(Supplier<Outcome> change, T response) {
     return cluster.requests.call(() ->
         change.get() instanceof Outcome.NotDone(String why)
-            ? new Answer.Refused<>(Answer.Refusal.OTHER, why)
-            : new Answer.Answered<>(response));
+            ? new MemberCallResult.Refused<>(MemberCallResult.Refusal.OTHER, why)
+            : new MemberCallResult.Answered<>(response));
   }
 
   private Optional<ModelMember> at(Endpoint endpoint) {
@@ -60,84 +60,86 @@ public class ModelAdmin implements StoreAdmin {
   }
 
   @Override
-  public Answer<MemberReport> describe(Endpoint endpoint) {
+  public MemberCallResult<MemberReport> describe(Endpoint endpoint) {
     return answer(at(endpoint).map(member -> ModelViews.report(cluster, member)));
   }
 
   @Override
-  public Answer<MemberReport> describePeer(Endpoint endpoint) {
+  public MemberCallResult<MemberReport> describePeer(Endpoint endpoint) {
     return describe(endpoint);
   }
 
   @Override
-  public Answer<ReadProof> confirmLeader(Endpoint endpoint) {
+  public MemberCallResult<ReadProof> confirmLeader(Endpoint endpoint) {
     boolean serves = cluster.leaderConfirmed && cluster.hasQuorum();
     return answer(at(endpoint).filter(_ -> serves).map(one -> new ReadProof(one.id, cluster.term)));
   }
 
   @Override
-  public Answer<ReadCoordinationResponse> readSites(Endpoint endpoint) {
+  public MemberCallResult<ReadCoordinationResponse> readSites(Endpoint endpoint) {
     throw new AssertionError("a cluster without sites has no record");
   }
 
   @Override
-  public Answer<Long> updateSites(Endpoint endpoint, SiteRecord changed) {
+  public MemberCallResult<Long> updateSites(Endpoint endpoint, SiteRecord changed) {
     throw new AssertionError("a cluster without sites has no record");
   }
 
   @Override
-  public Answer<MemberReport.Membership> change(Endpoint to, long index, MembershipChange change) {
+  public MemberCallResult<MemberReport.Membership> change(
+      Endpoint to, long index, MembershipChange change) {
     return write(() -> cluster.acts.changeMembers(index, change), ModelViews.membership(cluster));
   }
 
   @Override
-  public Answer<AuthChange> change(Endpoint endpoint, AuthChange change) {
+  public MemberCallResult<AuthChange> change(Endpoint endpoint, AuthChange change) {
     return cluster.requests.call(() -> cluster.users.respond(change));
   }
 
   @Override
-  public Answer<TenantChange> change(Endpoint endpoint, TenantChange change) {
+  public MemberCallResult<TenantChange> change(Endpoint endpoint, TenantChange change) {
     return write(() -> cluster.tenants.carryOut(change), change);
   }
 
   @Override
-  public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
+  public MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target) {
     return write(() -> cluster.acts.moveLeader(target), target);
   }
 
   @Override
-  public Answer<Long> setTiming(Endpoint endpoint, long expectedEpoch, Timing timing) {
+  public MemberCallResult<Long> setTiming(Endpoint endpoint, long expectedEpoch, Timing timing) {
     return write(() -> retime(expectedEpoch, timing), expectedEpoch + 1);
   }
 
   @Override
-  public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
+  public MemberCallResult<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
     return write(() -> cluster.tuning.set(policy), policy);
   }
 
   @Override
-  public Answer<SpaceSettings> configureSpace(Endpoint endpoint, SpaceSettings settings) {
+  public MemberCallResult<SpaceSettings> configureSpace(Endpoint endpoint, SpaceSettings settings) {
     return write(() -> cluster.acts.configure(endpoint.host(), settings), settings);
   }
 
   @Override
-  public Answer<Integer> raiseFeatureLevel(Endpoint endpoint, int level) {
+  public MemberCallResult<Integer> raiseFeatureLevel(Endpoint endpoint, int level) {
     return write(
         () -> cluster.levels.raise(level, cluster.acts.fresh, cluster.acts.crimes::add), level);
   }
 
   @Override
-  public Answer<AuthState> describeAuth(Endpoint endpoint) {
-    return new Answer.Answered<>(cluster.users.state());
+  public MemberCallResult<AuthState> describeAuth(Endpoint endpoint) {
+    return new MemberCallResult.Answered<>(cluster.users.state());
   }
 
   @Override
-  public Answer<List<Tenant>> listTenants(Endpoint endpoint) {
+  public MemberCallResult<List<Tenant>> listTenants(Endpoint endpoint) {
     return answer(cluster.tenants.list());
   }
 
   @Override
-  public Runnable watchLeader(Endpoint endpoint, Consumer<Lead> onLeader, Runnable onLost) {
+  public Runnable watchLeader(
+      Endpoint endpoint, Consumer<LeaderAndTerm> onLeader, Runnable onLost) {
     throw new AssertionError("a reconcile opens no watch");
   }
 

@@ -44,7 +44,7 @@ public final class ModelHelpers {
           Step.CreateFirstVolume.class,
           Step.StartRestore.class,
           Step.DeleteRestorePod.class,
-          Step.OrderSwitch.class);
+          Step.RequestSwitchover.class);
 
   /// Those that were taken.
   public final Set<Class<?>> steps = new HashSet<>();

@@ -112,7 +112,7 @@ public final class ModelLife {
       world.deleteAsAsked(decision);
       boolean soaks = cluster.levels.soak != null && cluster.levels.level == 1;
       boolean rests =
-          decision instanceof Decision.Rest && cluster.status.operation() == null && !soaks;
+          decision instanceof Decision.Converged && cluster.status.operation() == null && !soaks;
       if (rests || decision.text().contains("the rolling update is on hold")) {
         return;
       }

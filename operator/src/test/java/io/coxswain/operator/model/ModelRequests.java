@@ -6,7 +6,7 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.observe.ApiErrors;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -52,13 +52,14 @@ public final class ModelRequests {
   }
 
   /// Sends a step's request to a member.
-  public <T> Answer<T> call(Supplier<Answer<T>> request) {
+  public <T> MemberCallResult<T> call(Supplier<MemberCallResult<T>> request) {
     try {
       return send(_ -> true, request);
     } catch (KubernetesClientException failure) {
       return failure.getCode() > 0
-          ? new Answer.Refused<>(Answer.Refusal.OTHER, ApiErrors.describe(failure))
-          : new Answer.Unreachable<>("the response was lost");
+          ? new MemberCallResult.Refused<>(
+              MemberCallResult.Refusal.OTHER, ApiErrors.describe(failure))
+          : new MemberCallResult.Unreachable<>("the response was lost");
     }
   }
 

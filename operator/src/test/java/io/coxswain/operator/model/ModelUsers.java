@@ -6,10 +6,10 @@ import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.crd.v1alpha1.UserSpecBuilder;
 import io.coxswain.crd.v1alpha1.UserSpecPermissionSpecBuilder;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.AuthState.User;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.Permission;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,10 +64,11 @@ public final class ModelUsers {
     return Optional.ofNullable(passwords.get(user));
   }
 
-  public Answer<AuthChange> respond(AuthChange change) {
+  public MemberCallResult<AuthChange> respond(AuthChange change) {
     return change(change)
-        .<Answer<AuthChange>>map(why -> new Answer.Refused<>(Answer.Refusal.OTHER, why))
-        .orElseGet(() -> new Answer.Answered<>(change));
+        .<MemberCallResult<AuthChange>>map(
+            why -> new MemberCallResult.Refused<>(MemberCallResult.Refusal.OTHER, why))
+        .orElseGet(() -> new MemberCallResult.Answered<>(change));
   }
 
   /// Carries out one change.

@@ -319,7 +319,7 @@ public final class ModelWorld {
       breathe();
       Decision decision = pass();
       boolean idle = cluster.status.operation() == null && cluster.tasks.open().isEmpty();
-      if (decision instanceof Decision.Rest && idle && cluster.leader.isPresent()) {
+      if (decision instanceof Decision.Converged && idle && cluster.leader.isPresent()) {
         return true;
       }
       deleteAsAsked(decision);

@@ -145,7 +145,7 @@ public record ModelWriter(ModelCluster cluster) implements ClusterWriter, Cluste
   @Override
   public boolean sendAuxiliaryRequest(ClusterView view, String address, String name) {
     cluster.requests.send(
-        Step.OrderSwitch.class::isInstance, () -> cluster.helpers.switches.add(name));
+        Step.RequestSwitchover.class::isInstance, () -> cluster.helpers.switches.add(name));
     return true;
   }
 

@@ -1,6 +1,6 @@
 package io.coxswain.operator.multisite;
 
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.view.SecretView;
 import java.net.URI;
 import java.security.Principal;
@@ -43,7 +43,7 @@ final class Network {
   }
 
   /// The member that accepts a connection to a host with this certificate.
-  Answer<StoreMember> dial(ModelSite from, SecretView certificate, String host) {
+  MemberCallResult<StoreMember> dial(ModelSite from, SecretView certificate, String host) {
     Optional<StorePod> target =
         sites.stream()
             .filter(site -> !cuts.contains(List.of(from, site)))
@@ -51,7 +51,7 @@ final class Network {
             .filter(pod -> pod.process().isPresent())
             .findFirst();
     if (target.isEmpty()) {
-      return new Answer.Unreachable<>("no connection");
+      return new MemberCallResult.Unreachable<>("no connection");
     }
     StorePod pod = target.get();
     Identity client = parsed.computeIfAbsent(certificate, Network::parse);
@@ -60,8 +60,8 @@ final class Network {
             && server.trusted().contains(client.issuer())
             && server.has(host)
             && client.has(pod.flag("--peer-cert-allowed-hostname="))
-        ? new Answer.Answered<>(pod.member())
-        : new Answer.Unreachable<>("TLS handshake failed");
+        ? new MemberCallResult.Answered<>(pod.member())
+        : new MemberCallResult.Unreachable<>("TLS handshake failed");
   }
 
   Optional<StoreMember> dial(StorePod from, String url) {

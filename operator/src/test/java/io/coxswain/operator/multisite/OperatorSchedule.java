@@ -65,7 +65,8 @@ final class OperatorSchedule {
     observed = Optional.empty();
     ModelOperator.Result result = site.cluster.operator.resume(view);
     dueAt = world.now + result.requeueAfter().toSeconds();
-    restedAt = result.decision().orElse(null) instanceof Decision.Rest ? view.upMillis() / 1000 : 0;
+    restedAt =
+        result.decision().orElse(null) instanceof Decision.Converged ? view.upMillis() / 1000 : 0;
     String decision = result.decision().map(Decision::text).orElse("the operator dies");
     if (!decision.equals(lastDecision)) {
       lastDecision = decision;

@@ -4,7 +4,7 @@ import io.coxswain.api.site.Coordination;
 import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.operator.model.ModelTuning;
 import io.coxswain.operator.model.ModelUsers;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MembershipChange;
@@ -110,10 +110,11 @@ final class RaftGroup {
     }
   }
 
-  Answer<Long> update(SiteRecord changed) {
+  MemberCallResult<Long> update(SiteRecord changed) {
     if (changed.version() != record.getVersion()) {
       world.reached.add(RarePath.LOST_RACE_FOR_THE_RECORD);
-      return new Answer.Refused<>(Answer.Refusal.STALE, "the record has changed");
+      return new MemberCallResult.Refused<>(
+          MemberCallResult.Refusal.STALE, "the record has changed");
     }
     if (changed.content().getTurn().getContended()) {
       world.reached.add(RarePath.CONTENDED_TURN);
@@ -124,31 +125,33 @@ final class RaftGroup {
             .setContent(changed.content().toByteString())
             .build();
     replicate();
-    return new Answer.Answered<>(record.getVersion());
+    return new MemberCallResult.Answered<>(record.getVersion());
   }
 
-  Answer<MemberId> transfer(MemberId to) {
+  MemberCallResult<MemberId> transfer(MemberId to) {
     Optional<StoreMember> target =
         voters().stream()
             .filter(voter -> voter.id.equals(to) && voter.hasLeader() && reachesQuorum(voter))
             .findFirst();
     if (target.isEmpty()) {
-      return new Answer.Refused<>(Answer.Refusal.NOT_NOW, "it cannot lead");
+      return new MemberCallResult.Refused<>(MemberCallResult.Refusal.NOT_NOW, "it cannot lead");
     }
     if (target.get().home != leader.orElseThrow().home) {
       world.reached.add(RarePath.LEADER_MOVED_TO_ANOTHER_SITE);
     }
     elect(target.get());
-    return new Answer.Answered<>(to);
+    return new MemberCallResult.Answered<>(to);
   }
 
-  Answer<MemberReport.Membership> change(
+  MemberCallResult<MemberReport.Membership> change(
       ModelSite by, long expectedIndex, MembershipChange change) {
     if (expectedIndex != index) {
-      return new Answer.Refused<>(Answer.Refusal.STALE, "the member list has changed");
+      return new MemberCallResult.Refused<>(
+          MemberCallResult.Refusal.STALE, "the member list has changed");
     }
     if (!accepts(change)) {
-      return new Answer.Refused<>(Answer.Refusal.NOT_NOW, "the change is not safe");
+      return new MemberCallResult.Refused<>(
+          MemberCallResult.Refusal.NOT_NOW, "the change is not safe");
     }
     switch (change) {
       case MembershipChange.AddLearner(String url) -> add(by, url).learner = true;
@@ -158,7 +161,7 @@ final class RaftGroup {
     }
     index++;
     replicate();
-    return new Answer.Answered<>(leader.orElseThrow().appliedList);
+    return new MemberCallResult.Answered<>(leader.orElseThrow().appliedList);
   }
 
   private boolean accepts(MembershipChange change) {

@@ -2,11 +2,11 @@ package io.coxswain.operator.multisite;
 
 import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.operator.model.ModelAdmin;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.ClientIdentity;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MembershipChange;
@@ -28,15 +28,15 @@ final class SiteAdmin extends ModelAdmin {
     this.site = site;
   }
 
-  private Answer<StoreMember> connect(Endpoint endpoint) {
+  private MemberCallResult<StoreMember> connect(Endpoint endpoint) {
     if (endpoint.port() == ClusterNames.CLIENT_PORT) {
       return Optional.ofNullable(site.kubernetes.pods.get(endpoint.host()))
           .flatMap(StorePod::process)
-          .<Answer<StoreMember>>map(Answer.Answered::new)
-          .orElseGet(() -> new Answer.Unreachable<>("connection refused"));
+          .<MemberCallResult<StoreMember>>map(MemberCallResult.Answered::new)
+          .orElseGet(() -> new MemberCallResult.Unreachable<>("connection refused"));
     }
     ClientIdentity identity = endpoint.identity().orElseThrow();
-    Answer<StoreMember> peer =
+    MemberCallResult<StoreMember> peer =
         site.world.network.dial(
             site,
             new SecretView(identity.certificate(), identity.key(), identity.trusted()),
@@ -45,55 +45,63 @@ final class SiteAdmin extends ModelAdmin {
             .flatMap(member -> member.pod)
             .filter(pod -> pod.siteFlags().getName().isEmpty())
             .isPresent()
-        ? new Answer.Refused<>(Answer.Refusal.UNSUPPORTED, "it has no site")
+        ? new MemberCallResult.Refused<>(MemberCallResult.Refusal.UNSUPPORTED, "it has no site")
         : peer;
   }
 
-  private <T> Answer<T> call(Endpoint endpoint, Function<StoreMember, Answer<T>> request) {
-    Answer<StoreMember> connected = connect(endpoint);
+  private <T> MemberCallResult<T> call(
+      Endpoint endpoint, Function<StoreMember, MemberCallResult<T>> request) {
+    MemberCallResult<StoreMember> connected = connect(endpoint);
     return connected
         .response()
         .map(request)
-        .orElseGet(() -> new Answer.Unreachable<>(connected.failureReason()));
+        .orElseGet(() -> new MemberCallResult.Unreachable<>(connected.failureReason()));
   }
 
-  private <T> Answer<T> withQuorum(Endpoint endpoint, Function<StoreMember, Answer<T>> request) {
+  private <T> MemberCallResult<T> withQuorum(
+      Endpoint endpoint, Function<StoreMember, MemberCallResult<T>> request) {
     return call(
         endpoint,
         member ->
-            member.hasLeader() ? request.apply(member) : new Answer.Unreachable<>("no leader"));
+            member.hasLeader()
+                ? request.apply(member)
+                : new MemberCallResult.Unreachable<>("no leader"));
   }
 
-  private <T> Answer<T> write(Endpoint endpoint, Function<StoreMember, Answer<T>> request) {
+  private <T> MemberCallResult<T> write(
+      Endpoint endpoint, Function<StoreMember, MemberCallResult<T>> request) {
     return site.cluster.requests.call(() -> withQuorum(endpoint, request));
   }
 
-  private <T> Answer<T> atLeader(Endpoint endpoint, Function<RaftGroup, Answer<T>> request) {
+  private <T> MemberCallResult<T> atLeader(
+      Endpoint endpoint, Function<RaftGroup, MemberCallResult<T>> request) {
     return write(
         endpoint,
         member ->
             member.leads()
                 ? request.apply(member.group)
-                : new Answer.Refused<>(Answer.Refusal.NOT_NOW, "not the leader"));
+                : new MemberCallResult.Refused<>(
+                    MemberCallResult.Refusal.NOT_NOW, "not the leader"));
   }
 
   @Override
-  public Answer<MemberReport> describe(Endpoint endpoint) {
-    return call(endpoint, member -> new Answer.Answered<>(member.report()));
+  public MemberCallResult<MemberReport> describe(Endpoint endpoint) {
+    return call(endpoint, member -> new MemberCallResult.Answered<>(member.report()));
   }
 
   @Override
-  public Answer<ReadProof> confirmLeader(Endpoint endpoint) {
+  public MemberCallResult<ReadProof> confirmLeader(Endpoint endpoint) {
     return withQuorum(
-        endpoint, member -> new Answer.Answered<>(new ReadProof(member.id, member.group.term)));
+        endpoint,
+        member -> new MemberCallResult.Answered<>(new ReadProof(member.id, member.group.term)));
   }
 
   @Override
-  public Answer<ReadCoordinationResponse> readSites(Endpoint endpoint) {
+  public MemberCallResult<ReadCoordinationResponse> readSites(Endpoint endpoint) {
     return withQuorum(
         endpoint,
         member ->
-            new Answer.Answered<>(
+            new MemberCallResult.Answered<>(
                 ReadCoordinationResponse.newBuilder()
                     .setRecord(member.group.record)
                     .setMemberId(member.id.value())
@@ -102,43 +110,43 @@ final class SiteAdmin extends ModelAdmin {
   }
 
   @Override
-  public Answer<Long> updateSites(Endpoint endpoint, SiteRecord changed) {
+  public MemberCallResult<Long> updateSites(Endpoint endpoint, SiteRecord changed) {
     return write(endpoint, member -> member.group.update(changed));
   }
 
   @Override
-  public Answer<MemberReport.Membership> change(
+  public MemberCallResult<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
     return atLeader(leader, group -> group.change(site, expectedMembershipIndex, change));
   }
 
   @Override
-  public Answer<AuthChange> change(Endpoint endpoint, AuthChange change) {
+  public MemberCallResult<AuthChange> change(Endpoint endpoint, AuthChange change) {
     return write(endpoint, member -> member.group.users.respond(change));
   }
 
   @Override
-  public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
+  public MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target) {
     return atLeader(leader, group -> group.transfer(target));
   }
 
   @Override
-  public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
+  public MemberCallResult<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
     return atLeader(
         leader,
         group -> {
           group.tuning.policy = policy;
-          return new Answer.Answered<>(policy);
+          return new MemberCallResult.Answered<>(policy);
         });
   }
 
   @Override
-  public Answer<SpaceSettings> configureSpace(Endpoint endpoint, SpaceSettings settings) {
+  public MemberCallResult<SpaceSettings> configureSpace(Endpoint endpoint, SpaceSettings settings) {
     return site.cluster.requests.call(() -> call(endpoint, member -> member.configure(settings)));
   }
 
   @Override
-  public Answer<AuthState> describeAuth(Endpoint endpoint) {
-    return call(endpoint, member -> new Answer.Answered<>(member.group.users.state()));
+  public MemberCallResult<AuthState> describeAuth(Endpoint endpoint) {
+    return call(endpoint, member -> new MemberCallResult.Answered<>(member.group.users.state()));
   }
 }

@@ -5,7 +5,7 @@ import io.coxswain.api.site.Placement;
 import io.coxswain.api.site.Site;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberHealth;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -80,9 +80,9 @@ final class StoreMember {
     return home.world.now - heardAt <= RaftGroup.HEALTH_LAG_SECONDS;
   }
 
-  Answer<SpaceSettings> configure(SpaceSettings settings) {
+  MemberCallResult<SpaceSettings> configure(SpaceSettings settings) {
     space = settings;
-    return new Answer.Answered<>(settings);
+    return new MemberCallResult.Answered<>(settings);
   }
 
   MemberReport.Listed listed() {

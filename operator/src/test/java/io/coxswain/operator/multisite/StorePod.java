@@ -1,7 +1,7 @@
 package io.coxswain.operator.multisite;
 
 import io.coxswain.api.site.Site;
-import io.coxswain.operator.view.ContainerMark;
+import io.coxswain.operator.view.ContainerFingerprint;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
@@ -53,7 +53,7 @@ final class StorePod {
     this.volumeUid = site.cluster.disks.of(name).orElseThrow().uid();
     this.template = site.cluster.setTemplate;
     var set = Objects.requireNonNull(site.cluster.statefulSet);
-    this.flags = ContainerMark.container(set).orElseThrow().getArgs();
+    this.flags = ContainerFingerprint.container(set).orElseThrow().getArgs();
     this.mounted = site.kubernetes.peerSecret();
     this.mountedAt = world.now;
     this.startsAt = world.now + site.kubernetes.startSeconds;

@@ -6,8 +6,8 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.operator.model.ModelAdmin;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
-import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.StoreAdmin;
@@ -36,15 +36,15 @@ class MemberPollTest {
   @Test
   @Timeout(60)
   void aSilentMemberDoesNotHoldUpTheNewsOfALeader() {
-    Answer<MemberReport> leads = leadersReport();
+    MemberCallResult<MemberReport> leads = leadersReport();
     CountDownLatch never = new CountDownLatch(1);
     try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
-      SortedMap<String, Answer<MemberReport>> answers =
+      SortedMap<String, MemberCallResult<MemberReport>> answers =
           new MemberPoll(members(leads, never, MemberDeadlines.IN_CLUSTER), calls)
               .poll(PODS, StoreAccess.PLAINTEXT, 0);
       assertThat(answers.get("config-0")).isEqualTo(leads);
-      assertThat(answers.get("config-1")).isInstanceOf(Answer.Unreachable.class);
-      assertThat(answers.get("config-2")).isInstanceOf(Answer.NotAsked.class);
+      assertThat(answers.get("config-1")).isInstanceOf(MemberCallResult.Unreachable.class);
+      assertThat(answers.get("config-2")).isInstanceOf(MemberCallResult.NotAsked.class);
       never.countDown();
     }
   }
@@ -56,11 +56,11 @@ class MemberPollTest {
     MemberDeadlines impatient = MemberDeadlines.uniform(Duration.ZERO);
     CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(far::countDown);
     try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
-      SortedMap<String, Answer<MemberReport>> answers =
+      SortedMap<String, MemberCallResult<MemberReport>> answers =
           new MemberPoll(members(leadersReport(), far, impatient), calls)
               .poll(PODS, StoreAccess.PLAINTEXT, 15_000);
 
-      assertThat(answers.get("config-1")).isEqualTo(new Answer.Unreachable<>("too late"));
+      assertThat(answers.get("config-1")).isEqualTo(new MemberCallResult.Unreachable<>("too late"));
     }
   }
 
@@ -79,7 +79,7 @@ class MemberPollTest {
     return ModelViews.of(cluster).leader().orElseThrow().tenants();
   }
 
-  private static Answer<MemberReport> leadersReport() {
+  private static MemberCallResult<MemberReport> leadersReport() {
     return ModelViews.of(ModelCluster.atRest(3)).answers().values().stream()
         .filter(said -> said.response().filter(report -> report.raft().leading()).isPresent())
         .findFirst()
@@ -88,7 +88,7 @@ class MemberPollTest {
 
   /// The first member responds at once, and the others when the latch opens.
   private static StoreAdmin members(
-      Answer<MemberReport> first, CountDownLatch others, MemberDeadlines deadlines) {
+      MemberCallResult<MemberReport> first, CountDownLatch others, MemberDeadlines deadlines) {
     return new ModelAdmin(ModelCluster.applied(3)) {
       @Override
       public MemberDeadlines deadlines() {
@@ -101,12 +101,12 @@ class MemberPollTest {
       }
 
       @Override
-      public Answer<MemberReport> describe(Endpoint member) {
+      public MemberCallResult<MemberReport> describe(Endpoint member) {
         if (member.host().equals("config-0")) {
           return first;
         }
         Uninterruptibles.awaitUninterruptibly(others);
-        return new Answer.Unreachable<>("too late");
+        return new MemberCallResult.Unreachable<>("too late");
       }
     };
   }

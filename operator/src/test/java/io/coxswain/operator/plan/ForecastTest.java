@@ -120,7 +120,7 @@ class ForecastTest {
         default -> {}
       }
     }
-    assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
+    assertThat(world.decide()).isInstanceOf(Decision.Converged.class);
     return acts;
   }
 }

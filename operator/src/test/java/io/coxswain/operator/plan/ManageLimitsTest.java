@@ -143,7 +143,7 @@ class ManageLimitsTest {
     assertThat(tenants.stored.values())
         .flatExtracting(Tenant::prefixes)
         .containsExactly("b/", "a/", "c/");
-    assertThat(scenario.world.decide()).isInstanceOf(Decision.Rest.class);
+    assertThat(scenario.world.decide()).isInstanceOf(Decision.Converged.class);
   }
 
   @Test

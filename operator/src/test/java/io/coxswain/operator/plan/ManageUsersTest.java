@@ -39,7 +39,7 @@ class ManageUsersTest {
       Decision decision = world.pass();
       world.breathe();
       if (cluster.voters().size() == 3
-          && (decision instanceof Decision.Rest || decision instanceof Decision.Blocked)) {
+          && (decision instanceof Decision.Converged || decision instanceof Decision.Blocked)) {
         return decision;
       }
     }
@@ -84,7 +84,12 @@ class ManageUsersTest {
   }
 
   private String subject(String secret) {
-    return secret(secret).keyedCertificate().orElseThrow().certificate().getSubjectX500Principal().getName();
+    return secret(secret)
+        .keyedCertificate()
+        .orElseThrow()
+        .certificate()
+        .getSubjectX500Principal()
+        .getName();
   }
 
   @Test

@@ -40,7 +40,7 @@ class PlannerTest {
     ModelWorld world = new ModelWorld(cluster);
     assertThat(step(world))
         .isInstanceOfSatisfying(
-            Step.LatchBirth.class,
+            Step.RecordInitialMembers.class,
             birth -> {
               assertThat(birth.genesis()).containsExactly("config-0", "config-1", "config-2");
               assertThat(birth.version().image()).isEqualTo("coxswain/store-node:0.1.0");
@@ -102,7 +102,7 @@ class PlannerTest {
     cluster.replicas = 5;
     assertThat(step(new ModelWorld(cluster)))
         .isInstanceOfSatisfying(
-            Step.LatchBirth.class, birth -> assertThat(birth.genesis()).hasSize(3));
+            Step.RecordInitialMembers.class, birth -> assertThat(birth.genesis()).hasSize(3));
   }
 
   @Test
@@ -298,7 +298,8 @@ class PlannerTest {
     cluster.require("config-0").up = false;
     cluster.leader = Optional.of(cluster.require("config-1").id);
     cluster.replicas = 1;
-    assertThat(new ModelWorld(cluster).decide().conditionReason()).isEqualTo(Reason.WAITING_FOR_HEALTH);
+    assertThat(new ModelWorld(cluster).decide().conditionReason())
+        .isEqualTo(Reason.WAITING_FOR_HEALTH);
   }
 
   @Test
@@ -452,7 +453,7 @@ class PlannerTest {
       if (decision instanceof Decision.Act(Step step, Reason _, String _)) {
         acts.add(words(step));
       }
-      if (decision instanceof Decision.Rest) {
+      if (decision instanceof Decision.Converged) {
         return acts;
       }
       world.breathe();

@@ -84,7 +84,7 @@ class FullMemberTest {
   void provesThatItsLeaderLeads() {
     answerWith("200 OK", "{\"header\":{\"member_id\":\"10\",\"raft_term\":\"7\"}}");
     assertThat(store.confirmLeader(member))
-        .isEqualTo(new Answer.Answered<>(new ReadProof(new MemberId(10), 7)));
+        .isEqualTo(new MemberCallResult.Answered<>(new ReadProof(new MemberId(10), 7)));
     assertThat(asked).singleElement().asString().startsWith("POST /etcdserverpb.KV/Range");
   }
 
@@ -92,7 +92,9 @@ class FullMemberTest {
   void saysNoInItsOwnWords() {
     answerWith("409 Conflict", "{\"code\":10,\"message\":\"the member list has changed\"}");
     assertThat(store.change(member, 3, new MembershipChange.Remove(new MemberId(1))))
-        .isEqualTo(new Answer.Refused<>(Answer.Refusal.STALE, "the member list has changed"));
+        .isEqualTo(
+            new MemberCallResult.Refused<>(
+                MemberCallResult.Refusal.STALE, "the member list has changed"));
   }
 
   @Test

@@ -107,7 +107,8 @@ public final class Connection implements AutoCloseable {
     try {
       BlockingQueue<Future<T>> finished = new LinkedBlockingQueue<>();
       var calls = new ExecutorCompletionService<T>(Thread::startVirtualThread, finished);
-      List<Future<T>> all = members.stream().map(one -> calls.submit(() -> read.execute(one))).toList();
+      List<Future<T>> all =
+          members.stream().map(one -> calls.submit(() -> read.execute(one))).toList();
       Future<T> best = all.getFirst();
       int bestRank = Integer.MAX_VALUE;
       for (int i = 0; i < all.size() && bestRank > 0; i++) {

@@ -62,7 +62,8 @@ public final class LogReader implements AutoCloseable {
     readsAtLeader = 0;
     return connection.selectMember(
         request,
-        response -> (isEntryDiscarded(fromIndex, response) ? 2 : 0) + (response.getLeads() ? 1 : 0));
+        response ->
+            (isEntryDiscarded(fromIndex, response) ? 2 : 0) + (response.getLeads() ? 1 : 0));
   }
 
   /// Whether the member has applied the requested entry and then discarded it.

@@ -27,7 +27,8 @@ record CpuShortage(Telemetry measured, Limits limits) {
       return Optional.of(
           " is throttled in %s of its scheduling periods by a CPU limit of %dm"
               .formatted(
-                  formatPercent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
+                  formatPercent(host.getThrottledShare()),
+                  Math.round(1000 * host.getLimitCores())));
     }
     if (hasHighStealTime()) {
       return Optional.of(
@@ -35,18 +36,22 @@ record CpuShortage(Telemetry measured, Limits limits) {
               .formatted(formatPercent(host.getStealShare())));
     }
     if (limits.exceeds(host.getCpuPressure(), PRESSURE_MAX)) {
-      return Optional.of(" waits for CPU %s of the time".formatted(formatPercent(host.getCpuPressure())));
+      return Optional.of(
+          " waits for CPU %s of the time".formatted(formatPercent(host.getCpuPressure())));
     }
     boolean crowded = limits.exceeds(host.getHostCpuPressure(), PRESSURE_MAX);
     String onHost =
-        crowded ? " on a host with a CPU pressure of " + formatPercent(host.getHostCpuPressure()) : "";
+        crowded
+            ? " on a host with a CPU pressure of " + formatPercent(host.getHostCpuPressure())
+            : "";
     if (!measured.hasCpuWaits()) {
       return crowded ? Optional.of(" runs" + onHost) : Optional.empty();
     }
     if (limits.exceeds(
         host.getRunQueueShare(), crowded ? RUN_QUEUE_SHARE_NOTABLE : RUN_QUEUE_SHARE_MAX)) {
       return Optional.of(
-          " waits for CPU %s of the time%s".formatted(formatPercent(host.getRunQueueShare()), onHost));
+          " waits for CPU %s of the time%s"
+              .formatted(formatPercent(host.getRunQueueShare()), onHost));
     }
     double wait = measured.getCpuWaits().getRecurringMillis();
     return limits.exceeds(wait, WAIT_MILLIS_MAX)

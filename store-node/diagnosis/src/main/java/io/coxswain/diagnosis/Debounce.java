@@ -26,7 +26,8 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
   /// @param beyond the finding under the normal thresholds
   /// @param near the finding under the lower thresholds that keep a finding active
   /// @return the finding that is active after this round
-  Optional<Finding> updateFinding(Subject subject, Optional<Finding> beyond, Optional<Finding> near) {
+  Optional<Finding> updateFinding(
+      Subject subject, Optional<Finding> beyond, Optional<Finding> near) {
     Optional<Finding> found = find(subject, Findings.of(before));
     boolean worse =
         beyond.isPresent()

@@ -130,7 +130,9 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     }
     if (!plan.getPolicy().getAutomatic()) {
       return "timeout tuning is off; the recommended heartbeat interval and election timeout are "
-          + (symptom.cause() == Cause.TIMING_TOO_TIGHT ? formatSufficientTimeouts(symptom, limits) : timing);
+          + (symptom.cause() == Cause.TIMING_TOO_TIGHT
+              ? formatSufficientTimeouts(symptom, limits)
+              : timing);
     }
     if (target.getBinding().equals(Binding.BOUND.label())) {
       return "the heartbeat interval and election timeout are capped at " + timing;
@@ -147,7 +149,8 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
   /// short for that, because the planner tolerates delays that cause no election.
   private String formatSufficientTimeouts(Symptom symptom, Limits limits) {
     long election =
-        Math.max(plan.getTarget().getElectionMillis(), Ladder.roundUpElectionTimeout(symptom.size()));
+        Math.max(
+            plan.getTarget().getElectionMillis(), Ladder.roundUpElectionTimeout(symptom.size()));
     return limits.heartbeatMillis() + "/" + election + " ms";
   }
 

@@ -32,7 +32,7 @@ public final class Fitness {
   ///
   /// @param ahead whether it belongs to a quorum that has committed entries which the leader has
   ///     not fsynced yet. An election cannot finish without such a quorum of working disks.
-  public record Heir(long id, boolean ahead) {}
+  public record TransferCandidate(long id, boolean ahead) {}
 
   /// @param excluded the voters excluded from timeout tuning, which are always ineligible
   static List<Long> ineligibleVoters(ClusterTelemetry cluster, List<Long> excluded) {
@@ -58,7 +58,10 @@ public final class Fitness {
 
   /// The voter to transfer leadership to, or empty if the leader should stay.
   public static Optional<Long> chooseSuccessor(
-      ClusterTelemetry cluster, List<Long> ineligible, List<Heir> candidates, long electionMillis) {
+      ClusterTelemetry cluster,
+      List<Long> ineligible,
+      List<TransferCandidate> candidates,
+      long electionMillis) {
     if (Elections.millisSinceLeaderTransfer(cluster) < TRANSFER_INTERVAL_MILLIS_MIN) {
       return Optional.empty();
     }
@@ -72,7 +75,7 @@ public final class Fitness {
                 || (stalled
                     && candidate.ahead()
                     && 2 * worstDelayMillis(cluster.telemetryOf(candidate.id())) < stall))
-        .map(Heir::id)
+        .map(TransferCandidate::id)
         .min(Comparator.comparingDouble(id -> worstDelayMillis(cluster.telemetryOf(id))));
   }
 

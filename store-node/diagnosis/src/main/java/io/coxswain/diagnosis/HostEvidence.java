@@ -1,7 +1,5 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.tempo.TempoFormula.formatMillis;
-
 import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
@@ -133,7 +131,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// The longest delay that the member's pauses and CPU waits can explain.
   double explainedDelayMillis() {
     double waits =
-        cpuShortage().isPresent() ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
+        cpuShortage().isPresent()
+            ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis())
+            : 0;
     return Math.max(explainedByPauseMillis(), waits);
   }
 
@@ -155,7 +155,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   double unexplainedFsyncP99Millis() {
     HostEvidence recent = inLastMinute();
     double waits =
-        cpuShortage().isPresent() ? WAITS_IN_A_ROW * recent.longestPeakMillis(measured.getCpuWaits()) : 0;
+        cpuShortage().isPresent()
+            ? WAITS_IN_A_ROW * recent.longestPeakMillis(measured.getCpuWaits())
+            : 0;
     double tail = measured.getDisk().getRecentMillis();
     return tail > waits ? recent.unexplainedMillis(tail) : 0;
   }

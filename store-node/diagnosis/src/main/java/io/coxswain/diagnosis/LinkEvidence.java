@@ -70,7 +70,10 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     double delay = delayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
     boolean confirmed = kernel > Math.max(KERNEL_NOISE_MILLIS, KERNEL_SHARE_MIN * delay);
-    double pause = hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedByPauseMillis).reduce(0, Math::max);
+    double pause =
+        hostEvidenceDuringDelays()
+            .mapToDouble(HostEvidence::explainedByPauseMillis)
+            .reduce(0, Math::max);
     return confirmed && delay > pause ? delay : 0;
   }
 
@@ -80,7 +83,9 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     double hosts =
         Math.max(
             hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedDelayMillis).sum(),
-            hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedByLongestWaitsMillis).sum());
+            hostEvidenceDuringDelays()
+                .mapToDouble(HostEvidence::explainedByLongestWaitsMillis)
+                .sum());
     return jitterMillis() == 0 && delay > hosts ? delay : 0;
   }
 
@@ -113,6 +118,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
 
   private Stream<HostEvidence> hostEvidenceDuringDelays() {
     return hostEvidence()
-        .map(host -> host.forPeriodOf(link.measured().getDelays(), cluster.telemetryOf(link.from())));
+        .map(host ->
+            host.forPeriodOf(link.measured().getDelays(), cluster.telemetryOf(link.from())));
   }
 }

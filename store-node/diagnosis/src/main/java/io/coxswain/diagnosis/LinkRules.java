@@ -66,7 +66,9 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
     boolean reached =
         cluster.links().stream()
             .anyMatch(other ->
-                other.to() == link.to() && other.measured().getConnected() && hasFreshTelemetry(other));
+                other.to() == link.to()
+                    && other.measured().getConnected()
+                    && hasFreshTelemetry(other));
     return !heard && !reached
         ? Optional.empty()
         : Optional.of(
@@ -139,7 +141,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                 Cause.NETWORK_SLOW,
                 link.ends(),
                 Math.min(needed, Timing.ELECTION_MILLIS_MAX),
-                "the round trip %s is %s".formatted(describeDirection(link), formatMillis(roundTrip))))
+                "the round trip %s is %s"
+                    .formatted(describeDirection(link), formatMillis(roundTrip))))
         : Optional.empty();
   }
 

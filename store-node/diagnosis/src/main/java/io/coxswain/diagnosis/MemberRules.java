@@ -73,7 +73,9 @@ final class MemberRules {
     DiskTelemetry disk = measured.getDisk();
     double floor = host.unexplainedFsyncMinMillis();
     double usual =
-        Math.max(host.unexplainedFsyncP99Millis(), floor > Fitness.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
+        Math.max(
+            host.unexplainedFsyncP99Millis(),
+            floor > Fitness.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
     double third = limits.electionMillis() / 3.0;
     double stall = Fitness.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
@@ -110,7 +112,8 @@ final class MemberRules {
         ? slowDiskSymptom(
             false,
             slow,
-            "takes %s per fsync, but etcd recommends a p99 below 10 ms".formatted(formatMillis(slow)))
+            "takes %s per fsync, but etcd recommends a p99 below 10 ms"
+                .formatted(formatMillis(slow)))
         : Optional.empty();
   }
 
@@ -133,7 +136,11 @@ final class MemberRules {
         Cause.SLOW_DISK,
         harmful,
         size,
-        "the disk of " + name + " " + what + PressureRemarks.describeIoPressure(host.measured().getHost()));
+        "the disk of "
+            + name
+            + " "
+            + what
+            + PressureRemarks.describeIoPressure(host.measured().getHost()));
   }
 
   private Optional<Symptom> checkCpu() {
@@ -154,7 +161,8 @@ final class MemberRules {
     double pause = measured.getPauses().getRecurringMillis();
     double needed = limits.requiredTimeoutMillis(0, pause);
     boolean notable =
-        limits.isWorthReporting(needed) || limits.exceeds(pause, Fitness.RECURRING_DELAY_MILLIS_MIN);
+        limits.isWorthReporting(needed)
+            || limits.exceeds(pause, Fitness.RECURRING_DELAY_MILLIS_MIN);
     return pause > SHORT_MILLIS && notable && !host.pausesAreCpuWaits()
         ? Optional.of(
             limits.delaySymptom(
@@ -163,7 +171,9 @@ final class MemberRules {
                 needed,
                 "%s repeatedly pauses for %s%s"
                     .formatted(
-                        name, formatMillis(pause), PressureRemarks.describeMemoryPressure(host.measured().getHost()))))
+                        name,
+                        formatMillis(pause),
+                        PressureRemarks.describeMemoryPressure(host.measured().getHost()))))
         : Optional.empty();
   }
 
@@ -197,7 +207,8 @@ final class MemberRules {
         Arrays.stream(voters)
             .mapToObj(voter -> new HostEvidence(cluster.telemetryOf(voter), limits))
             .filter(other -> other.cpuShortage().isPresent())
-            .mapToDouble(other -> other.forPeriodOf(measured.getContactDelays(), measured).explainedDelayMillis())
+            .mapToDouble(other ->
+                other.forPeriodOf(measured.getContactDelays(), measured).explainedDelayMillis())
             .sum();
     double needed = limits.requiredTimeoutForQuorumGapMillis(delay);
     return delay > ofCpu && limits.exceeds(needed, (double) limits.electionMillis())

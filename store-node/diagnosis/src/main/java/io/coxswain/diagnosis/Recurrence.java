@@ -31,7 +31,8 @@ public final class Recurrence {
     int events = Math.min(agesMillis.size(), EVENTS_MAX);
     for (int i = 1; i < events && agesMillis.size() - i >= EVENTS_MIN; i++) {
       long gap = agesMillis.get(i) - agesMillis.get(i - 1);
-      if (gap >= QUIET_MILLIS_MIN && gap >= quietPeriodMillis(agesMillis.subList(i, agesMillis.size()))) {
+      if (gap >= QUIET_MILLIS_MIN
+          && gap >= quietPeriodMillis(agesMillis.subList(i, agesMillis.size()))) {
         return i;
       }
     }

@@ -50,7 +50,8 @@ class FitnessTest {
     return Fitness.chooseSuccessor(
             patient.telemetry(),
             patient.assessment.getUnfitIdsList(),
-            List.of(new Fitness.Heir(2, ahead), new Fitness.Heir(3, ahead)),
+            List.of(
+                new Fitness.TransferCandidate(2, ahead), new Fitness.TransferCandidate(3, ahead)),
             500)
         .orElse(0L);
   }

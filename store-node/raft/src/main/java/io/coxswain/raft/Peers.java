@@ -91,7 +91,8 @@ final class Peers {
 
   /// Whether this member and `peer` are a quorum.
   boolean isQuorumWith(Peer peer) {
-    return Quorum.highestValueReached(core.conf().voters(), id -> id == core.id() || id == peer.id ? 1 : 0)
+    return Quorum.highestValueReached(
+            core.conf().voters(), id -> id == core.id() || id == peer.id ? 1 : 0)
         == 1;
   }
 

@@ -208,7 +208,8 @@ final class RaftLog {
     if (!hasEntriesToApply(unappliedBytesMax)) {
       return List.of();
     }
-    List<Entry> taken = slice(handedOut + 1, maxAppliableIndex(), unappliedBytesMax - unappliedBytes);
+    List<Entry> taken =
+        slice(handedOut + 1, maxAppliableIndex(), unappliedBytesMax - unappliedBytes);
     handedOut += taken.size();
     unappliedBytes += Entry.sizeBytesOf(taken);
     return taken;

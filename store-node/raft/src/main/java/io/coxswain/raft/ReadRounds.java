@@ -46,7 +46,8 @@ final class ReadRounds {
 
   /// Whether a heartbeat round should begin for the reads that wait.
   boolean isRoundDue() {
-    return !waiting.isEmpty() && (inFlight.isEmpty() || Deadline.isDue(core.now(), deadlineNanos()));
+    return !waiting.isEmpty()
+        && (inFlight.isEmpty() || Deadline.isDue(core.now(), deadlineNanos()));
   }
 
   /// When to start a round for the pending reads, even if earlier rounds are unconfirmed.

@@ -46,7 +46,9 @@ final class StatusReport {
               progress.state(),
               leader.core.conf().isLearner(peer.id),
               peer.isRecentlyActive(leader.core.now(), leader.tempo.effectiveTimeoutNanos()),
-              peer.hasEverResponded() ? peer.silenceNanos(leader.core.now()) : PeerProgress.NEVER_HEARD,
+              peer.hasEverResponded()
+                  ? peer.silenceNanos(leader.core.now())
+                  : PeerProgress.NEVER_HEARD,
               progress.inflightMessages(),
               progress.inflightBytes(),
               progress.pendingSnapshot(),

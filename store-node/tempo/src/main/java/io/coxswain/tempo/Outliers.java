@@ -58,8 +58,8 @@ final class Outliers {
     List<Set<String>> choices = subsets(reached, Math.min(spare, EXCLUDED_MAX));
     double best =
         choices.stream()
-            .mapToDouble(
-                out -> new TempoFormula(measured.withoutVoters(out), bounds).timeoutForRoundTripMillis())
+            .mapToDouble(out ->
+                new TempoFormula(measured.withoutVoters(out), bounds).timeoutForRoundTripMillis())
             .min()
             .orElseThrow();
     return choices.stream()

@@ -155,7 +155,9 @@ public final class TempoFormula {
             .orElseThrow();
     String series = describeStalls(stalls.recurringStalls(kind::equals));
     String cheaper =
-        ", and waiting costs less than replacing it (" + formatMillis(stalls.leaderChangeMillis()) + ")";
+        ", and waiting costs less than replacing it ("
+            + formatMillis(stalls.leaderChangeMillis())
+            + ")";
     return switch (kind) {
       case LEADER_PAUSE -> new Cause(Binding.LATENESS, "the leader paused " + series + cheaper);
       case LEADER_CUT_OFF ->

@@ -54,7 +54,8 @@ public final class TempoPlanner {
   private TempoPlanner(TempoInput input, TempoMemory before) {
     this.input = input;
     current = input.current();
-    Set<String> excluded = Outliers.findVotersToExclude(input.measured(), input.bounds(), before.excluded());
+    Set<String> excluded =
+        Outliers.findVotersToExclude(input.measured(), input.bounds(), before.excluded());
     kept = input.measured().withoutVoters(excluded);
     formula = new TempoFormula(kept, input.bounds());
     stalls = formula.stallModel();
@@ -86,16 +87,19 @@ public final class TempoPlanner {
       return planChange(new Target(nearest, Binding.BOUND, reason), memory.hold());
     }
     if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
-      if (isRaiseWanted() && (isRaisedByStalls() || memory.raiseWantedMillis() > ROUND_TRIP_RAISE_DELAY_MILLIS)) {
+      if (isRaiseWanted()
+          && (isRaisedByStalls() || memory.raiseWantedMillis() > ROUND_TRIP_RAISE_DELAY_MILLIS)) {
         // An increase caused by a starting member adds no backoff, so it is reverted soon after the
         // member has settled.
         boolean temporary = input.disturbed() && isRaisedByStalls();
         return planChange(
-            targetWithReason(raisedTiming()), temporary ? memory.hold() : memory.hold().afterIncrease());
+            targetWithReason(raisedTiming()),
+            temporary ? memory.hold() : memory.hold().afterIncrease());
       }
       if (canLower() && !isDecreaseUrgent() && isInitialTimeoutTooLong()) {
         long election = Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
-        return planChange(targetForDecreaseTo(clampedTiming(lower.heartbeatMillis(), election)), memory.hold());
+        return planChange(
+            targetForDecreaseTo(clampedTiming(lower.heartbeatMillis(), election)), memory.hold());
       }
       if (canLower() && (isDecreaseUrgent() || millisUntilDecrease() == 0)) {
         return planChange(nextDecreaseTarget(), memory.hold().afterDecrease());
@@ -178,7 +182,8 @@ public final class TempoPlanner {
       return current;
     }
     Timing safe =
-        new TempoFormula(kept.withRoundTripsScaledBy(LOWER_MARGIN), input.bounds()).computeTiming(stalls);
+        new TempoFormula(kept.withRoundTripsScaledBy(LOWER_MARGIN), input.bounds())
+            .computeTiming(stalls);
     return clampedTiming(
         Math.min(current.heartbeatMillis(), safe.heartbeatMillis()),
         Math.clamp(

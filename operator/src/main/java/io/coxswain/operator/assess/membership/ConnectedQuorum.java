@@ -44,7 +44,8 @@ public final class ConnectedQuorum {
   private int podsToKeep() {
     int evictions = 0;
     while (evictions < evictable.size()
-        && Sets.combinations(evictable, evictions + 1).stream().allMatch(this::survivesEvictionOf)) {
+        && Sets.combinations(evictable, evictions + 1).stream()
+            .allMatch(this::survivesEvictionOf)) {
       evictions++;
     }
     return evictable.size() - evictions;

@@ -45,7 +45,8 @@ public final class SickMembers {
     return matchingFollowers(
         view,
         member ->
-            reported.contains(member.memberId()) || countWrongMtuFindings(findings, member.name()) > ofLeader);
+            reported.contains(member.memberId())
+                || countWrongMtuFindings(findings, member.name()) > ofLeader);
   }
 
   private static long countWrongMtuFindings(List<Finding> findings, String member) {

@@ -2,7 +2,7 @@ package io.coxswain.operator.assess.membership;
 
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.Sites;
-import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -34,7 +34,7 @@ public final class UnreachableLearner {
 
   private static Optional<String> checkUrl(ClusterView view, MemberReport.Listed learner) {
     String url = learner.peerUrls().getFirst();
-    Answer<MemberReport> answer = view.sites().responseAt(url);
+    MemberCallResult<MemberReport> answer = view.sites().responseAt(url);
     if (answer
         .response()
         .filter(report -> report.memberId().equals(learner.memberId()))

@@ -48,7 +48,8 @@ public record MaintenanceWindow(DayOfWeek first, DayOfWeek last, LocalTime from,
 
   /// When the next of these windows opens; empty if one is open or there are none.
   static Optional<Instant> opensAt(List<MaintenanceWindow> windows, Instant now) {
-    List<Instant> openings = windows.stream().map(window -> window.currentOrNextOpening(now)).sorted().toList();
+    List<Instant> openings =
+        windows.stream().map(window -> window.currentOrNextOpening(now)).sorted().toList();
     return openings.stream().findFirst().filter(now::isBefore);
   }
 

@@ -29,7 +29,9 @@ public final class PodRevision {
                 view.spec().pod(),
                 view.annotations().restart().orElse(null)));
     // Added only with TLS, so that revisions from operators without TLS support stay valid.
-    Optional.of(Encryption.nextPodTransport(view)).filter(Transport::acceptsTls).ifPresent(settings::add);
+    Optional.of(Encryption.nextPodTransport(view))
+        .filter(Transport::acceptsTls)
+        .ifPresent(settings::add);
     settings.addAll(StoreFlags.fromSpec(view.spec()));
     settings.addAll(StoreFlags.siteFlags(view));
     return Fingerprint.of(settings);

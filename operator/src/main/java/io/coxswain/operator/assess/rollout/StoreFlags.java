@@ -55,7 +55,9 @@ public final class StoreFlags {
   /// version does not support sites or because it accepts plaintext.
   static List<String> siteFlags(ClusterView view) {
     SiteSpec site = view.spec().site();
-    if (site == null || Encryption.nextPodTransport(view).acceptsPlaintext() || lacksSiteSupport(view)) {
+    if (site == null
+        || Encryption.nextPodTransport(view).acceptsPlaintext()
+        || lacksSiteSupport(view)) {
       return List.of();
     }
     String role =

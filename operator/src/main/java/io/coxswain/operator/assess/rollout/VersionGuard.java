@@ -33,7 +33,8 @@ public final class VersionGuard {
   }
 
   private Optional<String> refusalReason() {
-    Optional<Integer> unsupported = FeatureLevels.activeLevel(view).filter(release::lacksFeatureLevel);
+    Optional<Integer> unsupported =
+        FeatureLevels.activeLevel(view).filter(release::lacksFeatureLevel);
     if (unsupported.isPresent()) {
       return unsupported.map(this::featureLevelRefusal);
     }

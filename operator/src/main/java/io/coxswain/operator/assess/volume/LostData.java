@@ -32,7 +32,7 @@ public final class LostData {
   public static Optional<Loss> of(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.running() && !found.deleting())
-        .flatMap(found -> confirmedLoss(found).or(() -> OutOfReach.of(view, found)));
+        .flatMap(found -> confirmedLoss(found).or(() -> InaccessibleVolumes.of(view, found)));
   }
 
   /// Whether a member has repeatedly exited because its volume is empty.

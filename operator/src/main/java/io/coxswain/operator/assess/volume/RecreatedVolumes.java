@@ -33,7 +33,9 @@ public final class RecreatedVolumes {
   /// with an error other than missing data, because it may have found data on the PVC.
   public static boolean isRecreatedAndEmpty(ClusterView view, String pod) {
     Optional<String> data =
-        recordedMember(view, pod).map(MemberStatus::memberId).flatMap(id -> dataVolumeUid(view, pod, id));
+        recordedMember(view, pod)
+            .map(MemberStatus::memberId)
+            .flatMap(id -> dataVolumeUid(view, pod, id));
     boolean recreated =
         currentVolume(view, pod)
             .filter(volume ->

@@ -43,7 +43,8 @@ final class Additions {
     }
     if (TerminatingVolumes.wasAnyDeletedRecently(view)) {
       return Optional.of(
-          ScaleByOne.waitDecision("a PVC was just deleted; %s is added in a few seconds".formatted(pod)));
+          ScaleByOne.waitDecision(
+              "a PVC was just deleted; %s is added in a few seconds".formatted(pod)));
     }
     if (!health.allVotersHealthy() || !view.votersHealthyFor(HEALTHY_FOR)) {
       return Optional.of(

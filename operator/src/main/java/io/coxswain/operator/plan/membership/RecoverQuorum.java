@@ -52,7 +52,8 @@ public final class RecoverQuorum implements Rule {
     return Optional.ofNullable(view.pods().get(survivor))
         .filter(pod -> view.survivorReportBefore(recovery).isPresent() && !pod.deleting())
         .map(pod ->
-            stepDecision(new Step.DeletePod(pod), survivor + " is restarting as a one-member cluster"))
+            stepDecision(
+                new Step.DeletePod(pod), survivor + " is restarting as a one-member cluster"))
         .orElseGet(() ->
             new Decision.Wait(
                 Reason.RECOVERING_QUORUM,

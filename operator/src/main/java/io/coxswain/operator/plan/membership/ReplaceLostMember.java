@@ -64,7 +64,8 @@ public final class ReplaceLostMember implements Rule {
         && LostData.of(situation.view(), member.getKey()).isPresent();
   }
 
-  private static Decision beginReplacement(Situation situation, String pod, MemberReport.Listed member) {
+  private static Decision beginReplacement(
+      Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     String lost = pod + " " + LostData.of(view, pod).orElseThrow().description();
     Optional<Instant> pause =

@@ -40,7 +40,8 @@ public final class ScaleByOne implements Rule {
               && LastKnownList.replicasNeeded(view) == wanted
           ? Optional.empty()
           : Optional.of(
-              waitDecision("membership changes are on hold because the cluster has no confirmed leader"));
+              waitDecision(
+                  "membership changes are on hold because the cluster has no confirmed leader"));
     }
     Optional<String> missing =
         view.names().pods(wanted).stream()
@@ -55,7 +56,8 @@ public final class ScaleByOne implements Rule {
     // A new operation would overwrite the removal in the status, and its PVC would never be
     // deleted.
     if (Removals.awaitingCleanup(view).isPresent()) {
-      return Optional.of(waitDecision("waiting for the pod and PVC of a removed member to be deleted"));
+      return Optional.of(
+          waitDecision("waiting for the pod and PVC of a removed member to be deleted"));
     }
     // A surplus learner never becomes ready, so joins, restarts and migrations would all wait for
     // it.

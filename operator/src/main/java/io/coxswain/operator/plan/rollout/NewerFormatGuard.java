@@ -28,12 +28,14 @@ public final class NewerFormatGuard {
       case Step.BeginOperation(OperationStatus operation) when operation.leaving() != null ->
           podUnlessReplacementRequested(operation.member(), operation);
       case Step.RemoveMember removal -> podUnlessReplacementRequested(removal.pod(), running);
-      case Step.DeleteVolume deletion -> podUnlessReplacementRequested(deletion.volume().pod(), running);
+      case Step.DeleteVolume deletion ->
+          podUnlessReplacementRequested(deletion.volume().pod(), running);
       default -> Optional.empty();
     };
   }
 
-  private static Optional<String> podUnlessReplacementRequested(String pod, @Nullable OperationStatus operation) {
+  private static Optional<String> podUnlessReplacementRequested(
+      String pod, @Nullable OperationStatus operation) {
     boolean requested =
         operation != null
             && operation.type() == OperationStatus.Type.REPLACE_ON_REQUEST

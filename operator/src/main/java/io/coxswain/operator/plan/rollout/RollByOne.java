@@ -50,7 +50,8 @@ public final class RollByOne implements Rule {
     }
     if (!WantedVersion.haveSameTargetAndImage(wanted, present)) {
       return Optional.of(
-          Restarts.stepDecision(new Step.SetVersion(wanted), "updating all members to " + wanted.image()));
+          Restarts.stepDecision(
+              new Step.SetVersion(wanted), "updating all members to " + wanted.image()));
     }
     return updateTemplate(view).or(() -> restartOutdatedPods(situation));
   }

@@ -146,7 +146,12 @@ public final class Adoption {
   private static String adoptOrDiscardMessage(ClusterView view, List<VolumeView> left) {
     String names = left.stream().map(VolumeView::name).collect(Collectors.joining(" "));
     return "an earlier StoreCluster with the same name left data in the PVCs %s%s. To start from that data, run: %s. To discard it, run: kubectl -n %s delete pvc %s"
-        .formatted(names, lostSecretsWarning(view), kubectlAdoptCommand(view), view.names().namespace(), names);
+        .formatted(
+            names,
+            lostSecretsWarning(view),
+            kubectlAdoptCommand(view),
+            view.names().namespace(),
+            names);
   }
 
   /// The command that adopts the objects of an earlier StoreCluster.

@@ -53,7 +53,8 @@ public final class GrowVolumes implements Rule {
 
   /// Requests the next expansion. A pending expansion without a request time, which an older
   /// operator did not record, is requested again to start its timeout.
-  private static Optional<Decision> requestExpansion(Situation situation, List<VolumeView> pending) {
+  private static Optional<Decision> requestExpansion(
+      Situation situation, List<VolumeView> pending) {
     ClusterView view = situation.view();
     String size = view.spec().storage().size();
     return Stream.concat(
@@ -74,7 +75,8 @@ public final class GrowVolumes implements Rule {
         && memberVolumes(situation).noneMatch(volume -> Expansions.isGranted(view, volume));
   }
 
-  private static Optional<Decision> restartToExpandFileSystem(Situation situation, List<VolumeView> pending) {
+  private static Optional<Decision> restartToExpandFileSystem(
+      Situation situation, List<VolumeView> pending) {
     ClusterView view = situation.view();
     List<PodView> pods =
         pending.stream()

@@ -63,7 +63,8 @@ public final class MigrateVolumes implements Rule {
         ? stepDecision(
             new Step.OrphanPods(set),
             "spec.storage changed: recreating the StatefulSet while its pods keep running")
-        : waitDecision("the StatefulSet is recreated for the new spec.storage when all voters are healthy");
+        : waitDecision(
+            "the StatefulSet is recreated for the new spec.storage when all voters are healthy");
   }
 
   /// Recreates a PVC that was never bound, for example because its storage class does not exist,

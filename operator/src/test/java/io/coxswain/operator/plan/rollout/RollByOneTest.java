@@ -80,7 +80,7 @@ class RollByOneTest {
             "EvictPod config-0",
             "MoveLeader",
             "EvictPod config-2");
-    assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
+    assertThat(world.decide()).isInstanceOf(Decision.Converged.class);
   }
 
   @ParameterizedTest
@@ -100,7 +100,7 @@ class RollByOneTest {
     assertThat(messagesOfARoll())
         .anyMatch(text -> text.contains("JIT warm-up of " + older))
         .anyMatch(text -> text.contains("from config-2 to " + older));
-    assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
+    assertThat(world.decide()).isInstanceOf(Decision.Converged.class);
   }
 
   private List<String> messagesOfARoll() {
@@ -140,7 +140,7 @@ class RollByOneTest {
       cluster.leader.flatMap(cluster::member).ifPresent(leader -> leaders.add(leader.pod));
     }
     assertThat(leaders).contains("config-0").doesNotContain("config-1");
-    assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
+    assertThat(world.decide()).isInstanceOf(Decision.Converged.class);
   }
 
   @Test

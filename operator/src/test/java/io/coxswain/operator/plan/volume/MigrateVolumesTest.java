@@ -46,7 +46,7 @@ class MigrateVolumesTest {
       Decision decision = world().pass();
       world().breathe();
       voters.add(world().cluster.voters().size());
-      if (decision instanceof Decision.Rest && world().cluster.status.operation() == null) {
+      if (decision instanceof Decision.Converged && world().cluster.status.operation() == null) {
         return voters;
       }
     }

@@ -32,7 +32,9 @@ class RecreatedVolumeTest {
     recreate("config-2");
     cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
 
-    assertThat(scenario.run(300)).extracting(Decision::conditionReason).doesNotContain(Reason.VOLUME_KEPT);
+    assertThat(scenario.run(300))
+        .extracting(Decision::conditionReason)
+        .doesNotContain(Reason.VOLUME_KEPT);
     assertThat(cluster.status.knownRecoveries()).hasSize(1);
     assertThat(cluster.healthyVoters()).isEqualTo(3);
   }

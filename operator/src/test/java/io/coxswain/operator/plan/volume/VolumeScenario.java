@@ -54,7 +54,7 @@ public final class VolumeScenario {
       Decision decision = run(1).getFirst();
       if (decision instanceof Decision.Act act) {
         steps.add(act.step().key());
-      } else if (decision instanceof Decision.Rest && cluster.status.operation() == null) {
+      } else if (decision instanceof Decision.Converged && cluster.status.operation() == null) {
         return steps;
       }
     }

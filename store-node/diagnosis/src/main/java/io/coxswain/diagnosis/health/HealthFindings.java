@@ -77,7 +77,8 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
               HealthCause.MEMBER_CUT_OFF,
               "reaches no quorum; it is cut off, or the other voters are down");
       case LEADER_UNREACHABLE ->
-          memberFinding(member, HealthCause.MEMBER_CUT_OFF, "does not reach the leader of the others");
+          memberFinding(
+              member, HealthCause.MEMBER_CUT_OFF, "does not reach the leader of the others");
       case LOG_STALLED ->
           memberFinding(
               member,

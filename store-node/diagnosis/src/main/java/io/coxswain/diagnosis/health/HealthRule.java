@@ -26,7 +26,8 @@ public final class HealthRule {
     boolean leaderWorks = cluster.hasWorkingLeader();
     Sickness linkSickness = leaderWorks ? checkLinkToLeader(cluster) : checkLinksToQuorum(cluster);
     return Health.newBuilder()
-        .setSickness(linkSickness != Sickness.NONE ? linkSickness : checkLag(observation, leaderWorks))
+        .setSickness(
+            linkSickness != Sickness.NONE ? linkSickness : checkLag(observation, leaderWorks))
         .setLeaderWorks(leaderWorks)
         .setQuorumRefuses(cluster.refusedConnectionsPreventQuorum())
         .addAllBrokenLinks(cluster.brokenLinks())
@@ -64,7 +65,8 @@ public final class HealthRule {
     if (observation.disk().ageMillis() >= deadline) {
       return Sickness.DISK_STALLED;
     }
-    if (observation.apply().stallMillis() >= deadline || observation.apply().ageMillis() >= lagMax) {
+    if (observation.apply().stallMillis() >= deadline
+        || observation.apply().ageMillis() >= lagMax) {
       return Sickness.APPLY_STALLED;
     }
     return checkLogLag(observation, leaderWorks, lagMax);
@@ -77,7 +79,9 @@ public final class HealthRule {
     Sickness cause = leader == 0 ? Sickness.LEADER_UNREACHABLE : Sickness.LOG_STALLED;
     // A sick follower stays sick while its log is behind and not advancing. It learns of the missed
     // entries only after its links recover, and may need a snapshot to catch up.
-    if (own.getSickness() != Sickness.NONE && observation.log().stuck() && leader != cluster.self()) {
+    if (own.getSickness() != Sickness.NONE
+        && observation.log().stuck()
+        && leader != cluster.self()) {
       return cause;
     }
     // Members of an older release do not report their links. If they keep committing, they have a

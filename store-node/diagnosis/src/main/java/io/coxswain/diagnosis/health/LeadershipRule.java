@@ -41,21 +41,31 @@ public final class LeadershipRule {
       Connectivity cluster, Sickness sickness, List<Candidate> candidates) {
     List<Long> reached = cluster.reachableVoters(cluster.self(), State.LATE);
     if (!cluster.isQuorum(reached.size())) {
-      return chooseSuccessor(cluster, candidates, candidate -> cluster.reachesQuorum(candidate.id(), State.VERIFIED))
+      return chooseSuccessor(
+              cluster,
+              candidates,
+              candidate -> cluster.reachesQuorum(candidate.id(), State.VERIFIED))
           .map(id -> new Move(id, Reason.NO_QUORUM));
     }
     if (sickness != Sickness.NONE) {
       return chooseSuccessor(
               cluster,
               candidates,
-              candidate -> reached.contains(candidate.id()) && cluster.reachesQuorum(candidate.id(), State.UP))
+              candidate ->
+                  reached.contains(candidate.id())
+                      && cluster.reachesQuorum(candidate.id(), State.UP))
           .map(id -> new Move(id, Reason.SICK));
     }
-    return chooseSuccessor(cluster, candidates, candidate -> !candidate.unfit() && reachesMoreVotersThanLeader(cluster, candidate, reached))
+    return chooseSuccessor(
+            cluster,
+            candidates,
+            candidate ->
+                !candidate.unfit() && reachesMoreVotersThanLeader(cluster, candidate, reached))
         .map(id -> new Move(id, Reason.BETTER_CONNECTED));
   }
 
-  private static boolean reachesMoreVotersThanLeader(Connectivity cluster, Candidate candidate, List<Long> reachedByLeader) {
+  private static boolean reachesMoreVotersThanLeader(
+      Connectivity cluster, Candidate candidate, List<Long> reachedByLeader) {
     return cluster.voters().stream()
             .anyMatch(voter ->
                 cluster.isLinkBroken(cluster.self(), voter)
@@ -68,8 +78,11 @@ public final class LeadershipRule {
   private static Optional<Long> chooseSuccessor(
       Connectivity cluster, List<Candidate> candidates, Predicate<Candidate> isSuitable) {
     return candidates.stream()
-        .filter(candidate -> !cluster.isSickOrRecovering(candidate.id()) && isSuitable.test(candidate))
-        .max(Comparator.comparingLong(Candidate::match).thenComparing(candidate -> !candidate.unfit()))
+        .filter(
+            candidate -> !cluster.isSickOrRecovering(candidate.id()) && isSuitable.test(candidate))
+        .max(
+            Comparator.comparingLong(Candidate::match)
+                .thenComparing(candidate -> !candidate.unfit()))
         .map(Candidate::id);
   }
 

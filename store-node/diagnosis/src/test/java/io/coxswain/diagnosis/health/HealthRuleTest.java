@@ -89,7 +89,9 @@ class HealthRuleTest {
   @Test
   void aReconnectedMemberStaysSickUntilEntriesArrive() {
     Connectivity cluster = cluster(HEALTHY, 2);
-    cluster.reports().put(1L, cluster.reportOf(1).toBuilder().setSickness(Sickness.ISOLATED).build());
+    cluster
+        .reports()
+        .put(1L, cluster.reportOf(1).toBuilder().setSickness(Sickness.ISOLATED).build());
 
     assertThat(evaluate(cluster, new Lag(0, 0, 0, true), Lag.NONE).getSickness())
         .isEqualTo(Sickness.LOG_STALLED);
@@ -111,7 +113,8 @@ class HealthRuleTest {
   })
   void leadership(String name, String links, boolean unfit, String reason) {
     var move =
-        LeadershipRule.chooseTransfer(cluster(links, 1), Sickness.NONE, List.of(new Candidate(2, 7, unfit)));
+        LeadershipRule.chooseTransfer(
+            cluster(links, 1), Sickness.NONE, List.of(new Candidate(2, 7, unfit)));
 
     assertThat(move.map(one -> one.reason().name()).orElse("")).as(name).isEqualTo(reason);
   }

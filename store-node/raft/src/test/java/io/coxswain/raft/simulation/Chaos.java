@@ -144,12 +144,14 @@ final class Chaos {
 
   private void kill(SimulatedMember victim) {
     victim.crash();
-    cluster.scheduler.after(random.nextLongBelow(5_000) * MILLISECOND, () -> cluster.restart(victim));
+    cluster.scheduler.after(
+        random.nextLongBelow(5_000) * MILLISECOND, () -> cluster.restart(victim));
     if (random.nextLongBelow(2) == 0) {
       // The others see its connections end: it is gone for sure, even if it comes back at once.
       for (SimulatedMember other : cluster.members()) {
         cluster.scheduler.after(
-            random.nextLongBelow(10) * MILLISECOND, () -> other.feed(new Input.PeerGone(victim.id)));
+            random.nextLongBelow(10) * MILLISECOND,
+            () -> other.feed(new Input.PeerGone(victim.id)));
       }
     }
   }
@@ -201,7 +203,8 @@ final class Chaos {
   private void transfer() {
     SimulatedMember at = target();
     long to = cluster.any().id;
-    at.feed(random.nextLongBelow(4) == 0 ? new Input.StepDown(to) : new Input.TransferLeadership(to));
+    at.feed(
+        random.nextLongBelow(4) == 0 ? new Input.StepDown(to) : new Input.TransferLeadership(to));
   }
 
   private void retime() {
@@ -210,7 +213,8 @@ final class Chaos {
       at.feed(new Input.WidenTimer(random.nextLongBelow(3_000) * MILLISECOND));
       return;
     }
-    long epoch = cluster.ledger.state().timing().current().epoch() + 1 + random.nextLongBelow(8) / 7;
+    long epoch =
+        cluster.ledger.state().timing().current().epoch() + 1 + random.nextLongBelow(8) / 7;
     long election = (100 + random.nextLongBelow(1_500)) * MILLISECOND;
     long heartbeat = election / (5 + random.nextLongBelow(15));
     Timing timing = new Timing(epoch, heartbeat, election, random.nextLongBelow(election));

@@ -74,7 +74,9 @@ final class SimulatedCluster {
   private void add(long id, Recovered onDisk) {
     // A clock may stand anywhere, even right before it wraps around.
     long clockOffset =
-        random.nextLongBelow(3) == 0 ? Long.MAX_VALUE - 1_000 * MILLISECOND : random.nextLongBelow(1L << 62);
+        random.nextLongBelow(3) == 0
+            ? Long.MAX_VALUE - 1_000 * MILLISECOND
+            : random.nextLongBelow(1L << 62);
     SimulatedMember member = new SimulatedMember(id, new SimulatedDisk(onDisk), this, clockOffset);
     members.put(id, member);
     member.start(config(id));

@@ -12,7 +12,10 @@ public record StateImage(long index, long term, ConfState conf, TimingHistory ti
     return switch (entry.payload()) {
       case Payload.Membership membership ->
           new StateImage(
-              entry.index(), entry.term(), conf.withChange(membership.change(), entry.index()), timing);
+              entry.index(),
+              entry.term(),
+              conf.withChange(membership.change(), entry.index()),
+              timing);
       case Payload.Retiming retiming ->
           new StateImage(entry.index(), entry.term(), conf, timing.advance(retiming.timing()));
       case Payload.Empty _, Payload.Command _ ->

@@ -81,7 +81,11 @@ final class Administration {
                 () -> core.state().role() == ClusterRole.IMPORTING)
             .bindService(),
         new StandbyService(
-                core.requests(), core.requests(), core.state()::standbyStatus, this::featureLevel, limits)
+                core.requests(),
+                core.requests(),
+                core.state()::standbyStatus,
+                this::featureLevel,
+                limits)
             .bindService());
   }
 
@@ -117,7 +121,10 @@ final class Administration {
                 new SpaceReport(core.space(), core.state(), memory),
                 createTenantAdmin(),
                 new CoordinationAdmin(
-                    core.requests(), core.requests(), this::featureLevel, core.state()::coordination),
+                    core.requests(),
+                    core.requests(),
+                    this::featureLevel,
+                    core.state()::coordination),
                 this::featureLevel,
                 core.levels()::raise,
                 core.state()::role,
@@ -172,7 +179,7 @@ final class Administration {
     public Optional<String> rejectionReason(Timing next) {
       return TimingFloor.rejectionReason(
           next,
-          new TimingFloor.Seen(
+          new TimingFloor.MeasuredDelays(
               meters.pauses().pauseStats(),
               meters.contact().peakStats(),
               QuorumDistance.roundTripNanos(

@@ -48,7 +48,7 @@ final class ClientServer {
             limits,
             loops,
             randomness,
-            new ClientApi.Measuring(metrics, clock, config.features().extensiveMetrics()),
+            new ClientApi.CallMetricsSettings(metrics, clock, config.features().extensiveMetrics()),
             config.features().redirectClients());
     NodeConfig.Grpc grpc = config.grpc();
     PortLimits portLimits =
@@ -73,7 +73,7 @@ final class ClientServer {
   /// @throws io.coxswain.server.base.fault.StoreFault if an address cannot be bound
   void openPorts(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
     boolean separateHttpPort = !urls.listenClientHttp().isEmpty();
-    Listening.Opening<ClientPort> opening = separateHttpPort ? gateway::openGrpc : gateway::open;
+    Listening.PortOpener<ClientPort> opening = separateHttpPort ? gateway::openGrpc : gateway::open;
     Listening.openAll(
         urls.listenClient(),
         "--listen-client-urls",
@@ -89,7 +89,10 @@ final class ClientServer {
   }
 
   private static void openHttp(
-      List<URI> urls, String flag, Optional<TlsContexts> tls, Listening.Opening<HttpPort> opening) {
+      List<URI> urls,
+      String flag,
+      Optional<TlsContexts> tls,
+      Listening.PortOpener<HttpPort> opening) {
     Listening.openAll(
         urls,
         flag,

@@ -55,7 +55,7 @@ final class LaneFactory {
   private final NodeConfig config;
   private final RecoveredMember recovered;
   private final AppliedState state;
-  private final MemberCore.Outside outside;
+  private final MemberCore.CoreDependencies outside;
   private final ConsensusViews views;
   private final RequestProposer requests;
 
@@ -64,7 +64,7 @@ final class LaneFactory {
       Mailboxes lanes,
       NodeConfig config,
       RecoveredMember recovered,
-      MemberCore.Outside outside) {
+      MemberCore.CoreDependencies outside) {
     this.environment = environment;
     this.lanes = lanes;
     this.config = config;

@@ -24,7 +24,7 @@ final class Listening {
   private Listening() {}
 
   /// Opens a port at an address.
-  interface Opening<T> {
+  interface PortOpener<T> {
     T open(SocketAddress address, PortSecurity security) throws IOException;
   }
 
@@ -37,7 +37,7 @@ final class Listening {
       List<URI> urls,
       String flag,
       Optional<TlsContexts> tls,
-      Opening<T> opener,
+      PortOpener<T> opener,
       BiConsumer<T, PortSecurity> opened) {
     Map<String, List<URI>> byAddress =
         urls.stream()
@@ -64,7 +64,7 @@ final class Listening {
   ///
   /// @param flag the flag that specified the URL, for error messages
   /// @throws StoreFault `ADDRESS_UNUSABLE` if the address cannot be bound
-  private static <T> T openPort(URI url, String flag, PortSecurity security, Opening<T> opener) {
+  private static <T> T openPort(URI url, String flag, PortSecurity security, PortOpener<T> opener) {
 
     try {
       return opener.open(address(url), security);

@@ -26,8 +26,8 @@ import io.coxswain.server.base.config.ConfigRefused;
 import io.coxswain.server.base.config.LogRotation;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.fault.FileFailures;
+import io.coxswain.server.base.platform.BackgroundThreads;
 import io.coxswain.server.base.platform.MutedThreads;
-import io.coxswain.server.base.platform.PassingThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     var _ =
         awaitWithTimeout(
             CompletableFuture.runAsync(
-                () -> System.err.println(line), PassingThreads.newPlatformThreadExecutor("stderr")));
+                () -> System.err.println(line),
+                BackgroundThreads.newPlatformThreadExecutor("stderr")));
   }
 
   private static boolean awaitWithTimeout(CompletableFuture<Void> written) {
@@ -200,7 +201,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
     appender.setFile(file);
     SizeAndTimeBasedRollingPolicy<ILoggingEvent> policy = new SizeAndTimeBasedRollingPolicy<>();
-    policy.setContext(new InTurn());
+    policy.setContext(new SingleThreadContext());
     policy.setParent(appender);
     policy.setFileNamePattern(
         file
@@ -228,8 +229,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
   /// Compresses and deletes rotated files on a single thread. When files fill quickly, Logback's
   /// own threads race with each other and delete all of them.
-  private static final class InTurn extends ContextBase {
-    private final ExecutorService thread = PassingThreads.newSequentialExecutor();
+  private static final class SingleThreadContext extends ContextBase {
+    private final ExecutorService thread = BackgroundThreads.newSequentialExecutor();
 
     @Override
     public synchronized ExecutorService getAlternateExecutorService() {

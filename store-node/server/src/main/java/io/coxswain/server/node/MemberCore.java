@@ -22,7 +22,7 @@ import io.coxswain.server.cluster.monitor.FeatureLevels;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.state.AppliedLog;
 import io.coxswain.server.cluster.state.AppliedState;
-import io.coxswain.server.cluster.state.ApplierDoor;
+import io.coxswain.server.cluster.state.ApplierDispatcher;
 import io.coxswain.server.cluster.state.StallOnDamage;
 import io.coxswain.server.cluster.state.StateFlusher;
 import io.coxswain.server.cluster.timing.Meters;
@@ -61,7 +61,7 @@ public final class MemberCore {
   /// @param work notified of the state machine's work
   /// @param endStreamsThatRequireLeader see `ClientApi`
   /// @param onRemoved called when this member has been removed from the cluster
-  public record Outside(
+  public record CoreDependencies(
       PeerLinks peers,
       Meters meters,
       LogWriter.SyncObserver syncs,
@@ -105,11 +105,11 @@ public final class MemberCore {
       Mailboxes lanes,
       NodeConfig config,
       WriteAheadLog.Opened log,
-      Outside outside)
+      CoreDependencies outside)
       throws IOException {
     // Read first, because the Raft core takes over the entries.
     RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
-    LateWatchFeed watchers = new LateWatchFeed();
+    ForwardingWatchFeed watchers = new ForwardingWatchFeed();
     RecoveredMember recovered =
         RecoveredMember.recover(environment, lanes, config, log, watchers, outside);
     LaneFactory factory = new LaneFactory(environment, lanes, config, recovered, outside);
@@ -186,14 +186,14 @@ public final class MemberCore {
       AppliedState state,
       LeadershipNotifier notifier,
       LeaderFeed leaders,
-      Outside outside) {
+      CoreDependencies outside) {
     return new ReadyHandler(
         lanes.log(),
-        new ApplierDoor(lanes.applier(), () -> state.appliedMetadata().index()),
+        new ApplierDispatcher(lanes.applier(), () -> state.appliedMetadata().index()),
         outside.peers(),
         notifier,
         new RevertMarker(environment.disk()),
-        new ReadyHandler.Witnesses(outside.meters(), leaders, environment.memory()));
+        new ReadyHandler.ConsensusObservers(outside.meters(), leaders, environment.memory()));
   }
 
   /// The timeouts of epoch 0, which apply until a leader has replicated epoch 1. The jitter is half

@@ -76,9 +76,9 @@ final class MemberMetrics {
     return nanosObserver(WAL_WRITE);
   }
 
-  TimedStateStores.Witness storeObserver() {
+  TimedStateStores.StateStoreObserver storeObserver() {
     metrics.registerCallback(OPEN_READS, openViews::doubleValue);
-    return new TimedStateStores.Witness(
+    return new TimedStateStores.StateStoreObserver(
         nanosObserver(BACKEND_COMMIT), nanosObserver(BACKEND_COPY), openViews);
   }
 
@@ -246,7 +246,8 @@ final class MemberMetrics {
     metrics.registerMultiCallback(DISCONNECTS, () -> this.links.disconnects(local));
     metrics.registerMultiCallback(
         LINK_P99, () -> samplesPerPeer(links, List::of, link -> link.rttP99Nanos() / 1e9));
-    metrics.registerMultiCallback(LINK_LOSS, () -> samplesPerPeer(links, List::of, LinkFigures::loss));
+    metrics.registerMultiCallback(
+        LINK_LOSS, () -> samplesPerPeer(links, List::of, LinkFigures::loss));
   }
 
   private static Map<List<String>, Double> samplesPerPeer(

@@ -4,10 +4,10 @@ import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.disk.DataLayout;
 import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.lane.ThreadLanes;
-import io.coxswain.server.base.platform.PassingThreads;
+import io.coxswain.server.base.platform.BackgroundThreads;
 import io.coxswain.server.base.tls.TlsContexts;
 import io.coxswain.server.cluster.bootstrap.Bootstrap;
-import io.coxswain.server.cluster.bootstrap.BootstrapAnswers;
+import io.coxswain.server.cluster.bootstrap.BootstrapResponder;
 import io.coxswain.server.cluster.bootstrap.DirectoryIds;
 import io.coxswain.server.cluster.bootstrap.RemotePeers;
 import io.coxswain.server.cluster.bootstrap.RevertGuard;
@@ -79,10 +79,10 @@ final class PeerNetwork {
 
   /// Asks the peers at these addresses for their cluster, using a temporary transport that opens no
   /// port.
-  Bootstrap.Census.Cluster findCluster(List<List<URI>> addresses)
+  Bootstrap.ClusterFinder.Cluster findCluster(List<List<URI>> addresses)
       throws IOException, InterruptedException {
     PeerIdentity anonymous = new PeerIdentity(0, 0, process.bootId());
-    ThreadLanes lanes = new ThreadLanes(world.clock(), fatal, ThreadLanes.Afterwards.NONE);
+    ThreadLanes lanes = new ThreadLanes(world.clock(), fatal, ThreadLanes.CallerScheduler.NONE);
     PeerTransport.World temporary =
         new PeerTransport.World(
             world.clock(),
@@ -99,7 +99,7 @@ final class PeerNetwork {
                 settings(),
                 temporary,
                 new PeerRequests(
-                    bootstrapResponder(anonymous, BootstrapAnswers.Origin.NONE, _ -> {}),
+                    bootstrapResponder(anonymous, BootstrapResponder.Origin.NONE, _ -> {}),
                     new IncomingSnapshots(new StateDirectory(world.disk()), _ -> {}),
                     revertGuard(_ -> {}),
                     () -> {}))) {
@@ -116,7 +116,7 @@ final class PeerNetwork {
       Bootstrap.Plan plan, SnapshotCheck check, Runnable onRemoved, Consumer<StoreFault> onDataLost)
       throws IOException {
     return new PeerRequests(
-        bootstrapResponder(identity(plan), BootstrapAnswers.Origin.of(plan), onDataLost),
+        bootstrapResponder(identity(plan), BootstrapResponder.Origin.of(plan), onDataLost),
         new IncomingSnapshots(new StateDirectory(world.disk()), check),
         revertGuard(onDataLost),
         onRemoved);
@@ -126,11 +126,11 @@ final class PeerNetwork {
     return new RevertGuard(process.bootId(), new RevertMarker(world.disk()), onReverted);
   }
 
-  private BootstrapAnswers bootstrapResponder(
-      PeerIdentity self, BootstrapAnswers.Origin origin, Consumer<StoreFault> onDataLost)
+  private BootstrapResponder bootstrapResponder(
+      PeerIdentity self, BootstrapResponder.Origin origin, Consumer<StoreFault> onDataLost)
       throws IOException {
-    return new BootstrapAnswers(
-        self, origin, DirectoryIds.read(world.disk(), new PassingThreads()), onDataLost);
+    return new BootstrapResponder(
+        self, origin, DirectoryIds.read(world.disk(), new BackgroundThreads()), onDataLost);
   }
 
   /// Opens the peer ports.

@@ -11,7 +11,7 @@ import io.coxswain.raft.Message;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.base.world.Network.Purpose;
-import io.coxswain.server.cluster.bootstrap.BootstrapAnswers;
+import io.coxswain.server.cluster.bootstrap.BootstrapResponder;
 import io.coxswain.server.cluster.bootstrap.RevertGuard;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.forward.ForwardCodec;
@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Routes incoming peer traffic: Raft messages to the consensus lane, forwarded requests to
-/// [ForwardHandler], bootstrap requests to [BootstrapAnswers] and snapshots to [IncomingSnapshots].
+/// [ForwardHandler], bootstrap requests to [BootstrapResponder] and snapshots to [IncomingSnapshots].
 public final class PeerRequests implements PeerHandler {
-  private final BootstrapAnswers bootstrap;
+  private final BootstrapResponder bootstrap;
   private final IncomingSnapshots snapshots;
   private final RevertGuard revertGuard;
   private final Runnable onRemoved;
@@ -39,7 +39,7 @@ public final class PeerRequests implements PeerHandler {
   /// @param onRemoved called, possibly more than once, when a peer reports that this member was
   ///     removed
   public PeerRequests(
-      BootstrapAnswers bootstrap,
+      BootstrapResponder bootstrap,
       IncomingSnapshots snapshots,
       RevertGuard revertGuard,
       Runnable onRemoved) {

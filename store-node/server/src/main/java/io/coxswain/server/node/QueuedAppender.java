@@ -5,7 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import io.coxswain.server.base.platform.PassingThreads;
+import io.coxswain.server.base.platform.BackgroundThreads;
 import io.coxswain.server.base.platform.SystemClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -21,7 +21,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   private final Layout<ILoggingEvent> layout;
   private final Consumer<String> output;
-  private final Executor writer = PassingThreads.newPlatformThreadExecutor("log");
+  private final Executor writer = BackgroundThreads.newPlatformThreadExecutor("log");
   private final AtomicLong queuedChars = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
 

@@ -11,7 +11,7 @@ import io.coxswain.server.cluster.bootstrap.RevertMarker;
 import io.coxswain.server.cluster.consensus.ConsensusLoop;
 import io.coxswain.server.cluster.consensus.ConsensusView;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
-import io.coxswain.server.cluster.state.ApplierDoor;
+import io.coxswain.server.cluster.state.ApplierDispatcher;
 import io.coxswain.server.cluster.state.ApplierEvent;
 import io.coxswain.server.cluster.timing.Meters;
 import io.coxswain.server.limits.memory.Ledger;
@@ -26,22 +26,22 @@ import io.coxswain.server.storage.wal.LogCommand;
 /// ordering.
 final class ReadyHandler implements ConsensusLoop.Outlets {
   private final Mailbox<LogCommand> log;
-  private final ApplierDoor applier;
+  private final ApplierDispatcher applier;
   private final PeerLinks peers;
   private final LeadershipNotifier notifier;
   private final RevertMarker reverted;
-  private final Witnesses observers;
+  private final ConsensusObservers observers;
 
   /// Components that only observe consensus.
-  record Witnesses(Meters meters, LeaderFeed leaders, Ledger memory) {}
+  record ConsensusObservers(Meters meters, LeaderFeed leaders, Ledger memory) {}
 
   ReadyHandler(
       Mailbox<LogCommand> log,
-      ApplierDoor applier,
+      ApplierDispatcher applier,
       PeerLinks peers,
       LeadershipNotifier notifier,
       RevertMarker reverted,
-      Witnesses observers) {
+      ConsensusObservers observers) {
     this.log = log;
     this.applier = applier;
     this.peers = peers;
@@ -101,7 +101,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   @Override
   public void onLeaderOrTermChange(ConsensusView view) {
     notifier.onLeaderOrTermChange(view);
-    observers.leaders().publish(new LeaderFeed.Lead(view.leader(), view.term()));
+    observers.leaders().publish(new LeaderFeed.PublishedLeader(view.leader(), view.term()));
     if (view.role() != RoleKind.LEADER) {
       observers.meters().contact().onLeadershipLost();
     }

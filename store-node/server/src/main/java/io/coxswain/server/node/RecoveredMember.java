@@ -52,7 +52,7 @@ record RecoveredMember(
       NodeConfig config,
       WriteAheadLog.Opened wal,
       WatchFeed watchers,
-      MemberCore.Outside outside)
+      MemberCore.CoreDependencies outside)
       throws IOException {
     RecoveredLog log = wal.recovered();
     environment.disk().releaseIfNearlyFull();
@@ -66,13 +66,14 @@ record RecoveredMember(
         PendingCalls.withLimit(memberId, environment.memory().plan().logTailBytes());
     LeaseStore leases =
         new LeaseStore(
-            () -> lanes.lessor().offer(new Lessor.Event.Look()), environment.memory().plan());
+            () -> lanes.lessor().offer(new Lessor.Event.LessorWakeup()),
+            environment.memory().plan());
     LargeEntryMarker largeEntry = new LargeEntryMarker(environment.disk());
     AppliedState state =
         openState(
             environment,
             log.snapshot(),
-            new ReplicatedState.Neighbours(
+            new ReplicatedState.StateMachineDependencies(
                 leases,
                 watchers,
                 outside.work(),
@@ -96,7 +97,7 @@ record RecoveredMember(
   private static AppliedState openState(
       Environment environment,
       LogSnapshot safe,
-      ReplicatedState.Neighbours neighbours,
+      ReplicatedState.StateMachineDependencies neighbours,
       Timing configured)
       throws IOException {
     String directory = new StateDirectory(environment.disk()).recoverCurrent(safe.index());

@@ -137,7 +137,10 @@ public final class StoreNode {
             .log()
             .close();
       }
-      return start(world, dataDir, config, fatal, () -> {}).core.monitor().whenAttributesPublished();
+      return start(world, dataDir, config, fatal, () -> {})
+          .core
+          .monitor()
+          .whenAttributesPublished();
     } finally {
       resources.onClose(world.lanes());
     }
@@ -158,7 +161,8 @@ public final class StoreNode {
     var _ = new FormatFile(environment.disk()).read();
     WalOwner owner = new WalOwner(environment.disk());
     owner.check();
-    new DamageMarker(environment.disk()).clearIfStoreIsIntact(world.stores()::verifyAndRecordDamage);
+    new DamageMarker(environment.disk())
+        .clearIfStoreIsIntact(world.stores()::verifyAndRecordDamage);
     NodeConfig config = discoverIfNeeded(given, environment.disk());
     new QuorumRecovery(
             environment.disk(),
@@ -198,7 +202,7 @@ public final class StoreNode {
     WriteAheadLog.Opened log = plan.open();
     storage.onClose(log.log());
     owner.writeOwnerFiles(environment.randomness());
-    Late<ClientServer> clients = new Late<>("the client side");
+    SetOnce<ClientServer> clients = new SetOnce<>("the client side");
     MemberCore.Running core =
         MemberCore.start(
             environment,
@@ -215,7 +219,9 @@ public final class StoreNode {
     world.resources().onClose(loops);
     clients.set(clientServer(world, config, core, peers, network.admin(), loops));
     world.resources().onClose(() -> clients.get().close(Duration.ZERO));
-    clients.get().openPorts(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
+    clients
+        .get()
+        .openPorts(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
     return new StoreNode(world, loops, core, clients.get(), peers);
   }
 
@@ -228,14 +234,14 @@ public final class StoreNode {
         : config.withInitialCluster(Discovery.run(config, discovery.get(), new SystemFiles()));
   }
 
-  private static MemberCore.Outside coreDependencies(
+  private static MemberCore.CoreDependencies coreDependencies(
       ProcessWorld world,
       NodeConfig config,
       PeerClient peers,
-      Late<ClientServer> clients,
+      SetOnce<ClientServer> clients,
       Runnable removed) {
     Clock clock = world.environment().clock();
-    return new MemberCore.Outside(
+    return new MemberCore.CoreDependencies(
         peers,
         world.meters(),
         world.memberMetrics().walSyncObserver(),
@@ -403,7 +409,8 @@ public final class StoreNode {
     if (removed) {
       core.requests().failInFlight();
     }
-    clients.close(peers.deadlines().drainTimeout(removed && core.membership().wasAskedToRemoveItself()));
+    clients.close(
+        peers.deadlines().drainTimeout(removed && core.membership().wasAskedToRemoveItself()));
     world.lanes().close();
     peers.close();
     loops.close();

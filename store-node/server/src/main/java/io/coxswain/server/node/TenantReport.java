@@ -39,7 +39,8 @@ record TenantReport(AppliedState state) {
   }
 
   void registerMetrics(Metrics metrics) {
-    metrics.registerMultiCallback(LimitMetric.TENANT_USAGE, () -> usageSamples(TenantUsage::getUsed));
+    metrics.registerMultiCallback(
+        LimitMetric.TENANT_USAGE, () -> usageSamples(TenantUsage::getUsed));
     metrics.registerMultiCallback(
         LimitMetric.TENANT_REJECTED, () -> usageSamples(TenantUsage::getRejected));
     metrics.registerMultiCallback(

@@ -161,14 +161,14 @@ class DataDirectoryRulesTest {
   }
 
   /// Members 1, 2 and so on.
-  private static Bootstrap.Census.Cluster clusterOf(String... peerUrls) {
+  private static Bootstrap.ClusterFinder.Cluster clusterOf(String... peerUrls) {
     List<Membership.Member> members = new ArrayList<>();
     for (String url : peerUrls) {
       members.add(
           MemberList.ofMessage(
               Member.newBuilder().setID(members.size() + 1L).addPeerURLs(url).build()));
     }
-    return new Bootstrap.Census.Cluster(
+    return new Bootstrap.ClusterFinder.Cluster(
         5, new MemberList(1, members, Set.of()), FeatureLevel.LOWEST);
   }
 
@@ -314,7 +314,7 @@ class DataDirectoryRulesTest {
     return new AppliedState(
         stores,
         new StateDirectory(disk).recoverCurrent(0),
-        new ReplicatedState.Neighbours(
+        new ReplicatedState.StateMachineDependencies(
             new LeaseStore(() -> {}, MemoryPlan.DEFAULT), nobody, WorkObserver.NONE, Callers.ALL),
         MemberCore.configuredTiming(config.timing()),
         MemoryPlan.DEFAULT);

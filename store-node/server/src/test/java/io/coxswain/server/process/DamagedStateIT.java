@@ -143,7 +143,8 @@ class DamagedStateIT {
     member.stop();
     try (RocksStateStores stores = new RocksStateStores(member.data(), MemoryBudget.DEFAULT);
         StateStore store =
-            stores.open(new StateDirectory(new FileDisk(member.data())).findCurrent().orElseThrow())) {
+            stores.open(
+                new StateDirectory(new FileDisk(member.data())).findCurrent().orElseThrow())) {
       store.compact();
     }
     List<Path> tables = DamagedTables.largeIn(member.data());

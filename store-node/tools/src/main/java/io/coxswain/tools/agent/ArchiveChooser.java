@@ -43,7 +43,10 @@ final class ArchiveChooser {
   /// @throws OtherHistory if a new archive is needed at feature level 1, because the previous
   ///     release would not find that archive
   Choice choose() throws IOException {
-    candidates = parts.archives().listForCluster(parts.clusterId()).stream().map(this::cachedInstance).toList();
+    candidates =
+        parts.archives().listForCluster(parts.clusterId()).stream()
+            .map(this::cachedInstance)
+            .toList();
     OtherHistory newest = null;
     for (Archive archive : candidates.reversed()) {
       try {

@@ -126,7 +126,8 @@ final class ChainVerifier {
 
   private void verify(Manifest base, Source.Hash cluster) {
     try {
-      Optional<HashKVResponse> found = replay.hashAt(base, cluster.index(), snapshots::needsUrgentSnapshot);
+      Optional<HashKVResponse> found =
+          replay.hashAt(base, cluster.index(), snapshots::needsUrgentSnapshot);
       if (found.isPresent()) {
         compareHashes(base, found.get(), cluster.keys());
       }
@@ -176,7 +177,8 @@ final class ChainVerifier {
     boolean outage = kind == Problem.Kind.MEMBERS && !guard.lastReadSucceeded();
     if (!outage && ++inconclusiveInARow >= INCONCLUSIVE_MAX) {
       notBefore = parts.clock().instant().plus(AFTER_FAILURE.first());
-      reportProblem(kind, "the newest backup and the Raft log after it cannot be verified: " + cause);
+      reportProblem(
+          kind, "the newest backup and the Raft log after it cannot be verified: " + cause);
     }
   }
 

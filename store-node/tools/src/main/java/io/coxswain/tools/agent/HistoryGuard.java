@@ -148,7 +148,8 @@ final class HistoryGuard {
       throw refuseArchive(new OtherHistory(archive, "its incarnation ID differs"));
     }
     if (cluster.getAppliedIndex() < known.index() || cluster.getRevision() < known.revision()) {
-      throw refuseArchive(new OtherHistory(archive, "it has Raft log entries that the cluster lacks"));
+      throw refuseArchive(
+          new OtherHistory(archive, "it has Raft log entries that the cluster lacks"));
     }
     advanceEnd(new ArchiveEnd(0, 0, cluster.getIncarnation(), LogDigest.UNKNOWN));
   }
@@ -156,7 +157,8 @@ final class HistoryGuard {
   private Comparison checkEntries(ArchiveEnd known) throws IOException {
     Comparison found = log.compare(known.digest());
     if (found == Comparison.DIFFERENT) {
-      throw refuseArchive(new OtherHistory(archive, "its last Raft log entries differ from the members'"));
+      throw refuseArchive(
+          new OtherHistory(archive, "its last Raft log entries differ from the members'"));
     }
     return found;
   }

@@ -186,7 +186,8 @@ final class LogShipper {
               .build();
       append(batch);
       digest = digest.append(batch.getFirstIndex(), batch.getEntriesList());
-      guard.advanceEnd(new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
+      guard.advanceEnd(
+          new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
     }
     if (caughtUp) {
       read = new Coverage(startIndex().orElseThrow(), requestedAt);

@@ -46,7 +46,8 @@ record ManifestFormat(String clusterId, Codec codec) {
       throw new IOException("it describes another backup");
     }
     if (!manifest.getClusterId().isEmpty() && !manifest.getClusterId().equals(clusterId)) {
-      throw new IOException("it belongs to the cluster " + replaceControlCharacters(manifest.getClusterId()));
+      throw new IOException(
+          "it belongs to the cluster " + replaceControlCharacters(manifest.getClusterId()));
     }
     // Only the manifests of earlier releases lack the encrypted copy, and they have no cluster ID.
     if ((!sealed.isEmpty() || !manifest.getClusterId().isEmpty())
@@ -89,7 +90,8 @@ record ManifestFormat(String clusterId, Codec codec) {
       return read;
     } catch (InvalidProtocolBufferException damaged) {
       throw new IOException(
-          "it is damaged: " + replaceControlCharacters(String.valueOf(damaged.getMessage())), damaged);
+          "it is damaged: " + replaceControlCharacters(String.valueOf(damaged.getMessage())),
+          damaged);
     }
   }
 

@@ -159,7 +159,8 @@ final class RestorePrefixCommand implements Callable<Integer> {
   }
 
   private static boolean isArchiveOf(ReadLogResponse live, Archive archive) throws IOException {
-    long incarnation = ArchiveSelector.newestBackup(archive).map(Manifest::getIncarnation).orElse(0L);
+    long incarnation =
+        ArchiveSelector.newestBackup(archive).map(Manifest::getIncarnation).orElse(0L);
     return archive.clusterId().equals(Long.toHexString(live.getClusterId()))
         && (incarnation == 0 || incarnation == live.getIncarnation());
   }

@@ -96,6 +96,7 @@ final class StandbyRunCommand implements Callable<Integer> {
         ? Optional.empty()
         : Optional.of(
             new ArchivedLog(
-                new Archives(backups.openStore(), backups.codec(), backups.scratch.openUntilExit())));
+                new Archives(
+                    backups.openStore(), backups.codec(), backups.scratch.openUntilExit())));
   }
 }

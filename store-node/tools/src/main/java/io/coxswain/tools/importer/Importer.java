@@ -32,7 +32,8 @@ public final class Importer {
   private final FirstSnapshot snapshot;
   private final Switchover switchover;
   private final List<Worker> workers =
-      List.of(new Worker(this::stepReceiver, PAUSE_MAX), new Worker(this::stepForwarder, PAUSE_MAX));
+      List.of(
+          new Worker(this::stepReceiver, PAUSE_MAX), new Worker(this::stepForwarder, PAUSE_MAX));
   private final AtomicReference<Optional<String>> requested =
       new AtomicReference<>(Optional.empty());
   private volatile ImportReport revisions = ImportReport.getDefaultInstance();

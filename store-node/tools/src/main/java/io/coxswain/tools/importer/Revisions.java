@@ -65,8 +65,8 @@ final class Revisions {
 
   /// Adds the operations for a run of events. Deletions are merged into a range delete if the range
   /// contains no other key.
-  private static void addOperationsForEvents(List<Event> run, Remote target, List<RequestOp> operations)
-      throws IOException {
+  private static void addOperationsForEvents(
+      List<Event> run, Remote target, List<RequestOp> operations) throws IOException {
     ByteString from = key(run.getFirst());
     ByteString end = key(run.getLast()).concat(Remote.ZERO);
     if (run.size() < RUN_MIN) {

@@ -113,7 +113,8 @@ public final class PrefixRestore {
 
   /// Writes the planned deletes and puts to files. It compares against the current revision,
   /// because the starting one may have been compacted during the replay.
-  private SpaceCheck planChanges(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
+  private SpaceCheck planChanges(PrefixDiff diff, Path deleteFile, Path putFile)
+      throws IOException {
     RangeResponse now = cluster.countKeys(prefix);
     if (now.getCount() != start.getCount()) {
       throw new ConcurrentWrite("the prefix");
@@ -143,7 +144,9 @@ public final class PrefixRestore {
           change != null;
           change = TxnRequest.parseDelimitedFrom(in)) {
         writer.add(change);
-        output.progress().accept("wrote " + writer.writtenCount() + " of " + changeCount() + " changes");
+        output
+            .progress()
+            .accept("wrote " + writer.writtenCount() + " of " + changeCount() + " changes");
       }
     }
   }

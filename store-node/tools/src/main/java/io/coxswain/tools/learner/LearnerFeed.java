@@ -157,7 +157,8 @@ public final class LearnerFeed implements Feed {
     }
   }
 
-  private <T> T callClusterService(Function<ClusterGrpc.ClusterBlockingStub, T> call) throws IOException {
+  private <T> T callClusterService(Function<ClusterGrpc.ClusterBlockingStub, T> call)
+      throws IOException {
     return etcd.connection()
         .call(member ->
             call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_TIMEOUT)));

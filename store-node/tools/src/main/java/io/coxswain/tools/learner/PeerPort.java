@@ -134,7 +134,8 @@ final class PeerPort implements AutoCloseable {
         case "/raft/probing" ->
             respond(exchange, "{\"OK\":true,\"Now\":\"%s\"}".formatted(Instant.now()));
         case "/downgrade/enabled" -> respond(exchange, "false");
-        default -> handleRaft(exchange, isAddressedToLearner(exchange.getRequestHeaders()) ? path : "");
+        default ->
+            handleRaft(exchange, isAddressedToLearner(exchange.getRequestHeaders()) ? path : "");
       }
     } catch (IOException broken) {
       LOG.debug("a request from etcd failed", broken);

@@ -63,7 +63,8 @@ final class CompactedChanges {
     Iterator<RangeStreamResponse> chunks =
         KVGrpc.newBlockingStub(fenced)
             .withDeadlineAfter(SCAN_TIMEOUT)
-            .rangeStream(rangeRequestFrom(fencedFrom).setRevision(compacted).setSerializable(true).build());
+            .rangeStream(
+                rangeRequestFrom(fencedFrom).setRevision(compacted).setSerializable(true).build());
     while (chunks.hasNext()) {
       for (KeyValue found : chunks.next().getRangeResponse().getKvsList()) {
         reportChangesUpTo(found);
@@ -95,7 +96,8 @@ final class CompactedChanges {
 
   private boolean refillInheritedKeys() throws IOException {
     while (inherited.isEmpty() && !promotedFrom.isEmpty()) {
-      RangeRequest request = rangeRequestFrom(promotedFrom).setKeysOnly(true).setLimit(PAGE_KEYS).build();
+      RangeRequest request =
+          rangeRequestFrom(promotedFrom).setKeysOnly(true).setLimit(PAGE_KEYS).build();
       RangeResponse page =
           promoted.call(member ->
               KVGrpc.newBlockingStub(member).withDeadlineAfter(PAGE_TIMEOUT).range(request));

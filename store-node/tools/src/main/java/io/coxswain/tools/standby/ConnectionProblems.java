@@ -44,7 +44,8 @@ public final class ConnectionProblems {
       return "the username or password in %s was rejected; after a password change, a standby needs the old one in the file previous-password"
           .formatted(origin);
     }
-    if (Failures.hasWireError(call, WireError.PERMISSION_DENIED) || Failures.hasWireError(call, WireError.USER_EMPTY)) {
+    if (Failures.hasWireError(call, WireError.PERMISSION_DENIED)
+        || Failures.hasWireError(call, WireError.USER_EMPTY)) {
       return "%s must identify a user with the role root".formatted(origin);
     }
     if (isCausedBy(call, ConnectException.class)
@@ -53,7 +54,7 @@ public final class ConnectionProblems {
     }
     if (isCausedBy(call, CertificateException.class)) {
       return "its certificate was not accepted; it must be current, name the URL's host, and be"
-                 + " signed by ca.crt in "
+          + " signed by ca.crt in "
           + origin;
     }
     // Under TLS 1.3, a rejected client may see only that the connection is closed.
@@ -76,7 +77,8 @@ public final class ConnectionProblems {
     return warningIfExpiresBefore(credentials, now.plus(EXPIRY_NOTICE));
   }
 
-  private static Optional<String> warningIfExpiresBefore(ClientCredentials credentials, Instant limit) {
+  private static Optional<String> warningIfExpiresBefore(
+      ClientCredentials credentials, Instant limit) {
     String file = ClientCredentials.CERTIFICATE + " in " + credentials.origin();
     try {
       Optional<String> text = credentials.read(ClientCredentials.CERTIFICATE);

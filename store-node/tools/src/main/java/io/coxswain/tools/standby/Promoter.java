@@ -171,7 +171,8 @@ public final class Promoter {
     fenceRemoteAndReport();
   }
 
-  private void applyForcedPromotion(StandbyStatus local, long bumpRevision, boolean unfence) throws IOException {
+  private void applyForcedPromotion(StandbyStatus local, long bumpRevision, boolean unfence)
+      throws IOException {
     if (PairTable.isFenced(local) && !unfence) {
       throw unfenceRequiredError();
     }
@@ -235,7 +236,8 @@ public final class Promoter {
             "only one of two conflicting primaries can be fenced, but %s. Nothing was changed."
                 .formatted(match.message()));
       }
-      if (!PairTable.isFenced(pair.local().applyChange(Pair.fenceRequest(match.local(), match.remote())))) {
+      if (!PairTable.isFenced(
+          pair.local().applyChange(Pair.fenceRequest(match.local(), match.remote())))) {
         throw new IOException("this cluster was promoted or recovered meanwhile; check its status");
       }
     }

@@ -92,7 +92,8 @@ public final class Replicator {
     status = pair.local().describe();
     Match match = pair.observe(status);
     if (match.row().action() == PairTable.Action.FENCE) {
-      var _ = pair.secondClusterOf(match).applyChange(Pair.fenceRequest(match.second(), match.first()));
+      var _ =
+          pair.secondClusterOf(match).applyChange(Pair.fenceRequest(match.second(), match.first()));
       match = pair.observe();
     }
     status = match.local();
@@ -136,7 +137,8 @@ public final class Replicator {
       return Progress.BEHIND;
     }
     HistoryCheck.requireNoDivergence(
-        replayPosition().getIndex() > log.getAppliedIndex() || status.getRevision() == log.getRevision(),
+        replayPosition().getIndex() > log.getAppliedIndex()
+            || status.getRevision() == log.getRevision(),
         pair,
         match);
     return Progress.CURRENT;
@@ -198,7 +200,8 @@ public final class Replicator {
     try {
       status = pair.local().applyChange(change);
     } catch (IOException failed) {
-      if (!Failures.hasWireError(failed, WireError.NO_SPACE) || !SpaceAlarms.disarmIfRepaired(pair)) {
+      if (!Failures.hasWireError(failed, WireError.NO_SPACE)
+          || !SpaceAlarms.disarmIfRepaired(pair)) {
         throw failed;
       }
       // Retry immediately, because a member that is still full soon raises the alarm again.

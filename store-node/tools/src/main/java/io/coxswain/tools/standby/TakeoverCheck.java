@@ -98,7 +98,8 @@ public final class TakeoverCheck {
         primary.getSpace().getKeysBytes() <= space.getKeysBytesMax(),
         Kind.CAPACITY,
         name + "has too little memory for the keys; give it more");
-    addObstacleUnless(!space.getDiskIsLow(), Kind.CAPACITY, name + "has a nearly full disk; expand it");
+    addObstacleUnless(
+        !space.getDiskIsLow(), Kind.CAPACITY, name + "has a nearly full disk; expand it");
     int level = primary.getIdentity().getClusterFeatureLevel();
     addObstacleUnless(
         member.getIdentity().getFeatureLevel() >= level,

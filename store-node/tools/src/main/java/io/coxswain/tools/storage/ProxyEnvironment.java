@@ -25,7 +25,8 @@ record ProxyEnvironment(Map<String, String> variables) {
   Optional<URI> proxyFor(URI url) {
     Optional<String> variable =
         isTls(url) ? firstSetVariable("HTTPS_PROXY", "HTTP_PROXY") : firstSetVariable("HTTP_PROXY");
-    return NoProxy.bypassesProxy(firstSetVariable("NO_PROXY").map(this::value).orElse(""), hostOf(url))
+    return NoProxy.bypassesProxy(
+            firstSetVariable("NO_PROXY").map(this::value).orElse(""), hostOf(url))
         ? Optional.empty()
         : variable.map(this::parse);
   }

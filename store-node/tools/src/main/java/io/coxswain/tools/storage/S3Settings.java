@@ -75,7 +75,8 @@ public record S3Settings(
     } else if (usesWebIdentity()) {
       // Also trust the default CAs: STS can be at AWS while the bucket uses a private CA.
       client.credentialsProvider(
-          createWebIdentityProvider(HttpConnections.client(proxies, HttpConnections.withDefaultCas(trusted))));
+          createWebIdentityProvider(
+              HttpConnections.client(proxies, HttpConnections.withDefaultCas(trusted))));
     }
     return client.build();
   }
@@ -108,7 +109,8 @@ public record S3Settings(
     StsClient sts =
         StsClient.builder()
             .httpClient(http)
-            .region(environmentVariable("AWS_REGION").map(Region::of).orElseGet(this::effectiveRegion))
+            .region(
+                environmentVariable("AWS_REGION").map(Region::of).orElseGet(this::effectiveRegion))
             .credentialsProvider(AnonymousCredentialsProvider.create())
             .build();
     return StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(sts).build();

@@ -52,7 +52,8 @@ public record StorageRelay(DirectoryStore store, Secret secret) implements HttpH
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);
         return;
       }
-      try (InputStream content = directory ? listDirectoryPage(key, exchange) : Files.newInputStream(path)) {
+      try (InputStream content =
+          directory ? listDirectoryPage(key, exchange) : Files.newInputStream(path)) {
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         OutputStream out =
             cipher(secret).newEncryptingStream(exchange.getResponseBody(), key.getBytes(UTF_8));
@@ -65,7 +66,8 @@ public record StorageRelay(DirectoryStore store, Secret secret) implements HttpH
     }
   }
 
-  private InputStream listDirectoryPage(String directory, HttpExchange exchange) throws IOException {
+  private InputStream listDirectoryPage(String directory, HttpExchange exchange)
+      throws IOException {
     String after = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
     List<String> names = store.listPage(directory, URLDecoder.decode(after, UTF_8));
     return new ByteArrayInputStream(String.join("\n", names).getBytes(UTF_8));

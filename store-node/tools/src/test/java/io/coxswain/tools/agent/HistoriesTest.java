@@ -56,7 +56,9 @@ class HistoriesTest {
       backup.restart();
     }
     assertThat(backup.store.below("c0/")).isEqualTo(earlier);
-    assertThat(backup.archives().listWithBackups()).extracting(Archive::number).containsExactly(1, 2);
+    assertThat(backup.archives().listWithBackups())
+        .extracting(Archive::number)
+        .containsExactly(1, 2);
     assertThat(backup.archive(2).backups())
         .extracting(Manifest::getIncarnation)
         .containsExactly(8L, 8L);

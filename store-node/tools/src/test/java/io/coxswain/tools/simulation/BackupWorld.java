@@ -23,7 +23,7 @@ import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedFaults;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.Policy;
@@ -81,7 +81,7 @@ final class BackupWorld {
   /// All keys of a member at a time.
   ///
   /// @param told the highest revision that the agent had heard of, perhaps by a member that has died since
-  private record Moment(Instant time, RangeAnswer keys, long told) {}
+  private record Moment(Instant time, KvRangeResult keys, long told) {}
 
   /// @param seen counts what has come about
   BackupWorld(long seed, Scratch scratch, Map<String, Integer> seen) throws IOException {
@@ -156,7 +156,7 @@ final class BackupWorld {
     cluster.run(Duration.ofMillis(250));
     cluster.running().stream()
         .map(member -> member.state().range(RangeQuery.ofRange(ZERO, ZERO)))
-        .max(Comparator.comparingLong(RangeAnswer::revision))
+        .max(Comparator.comparingLong(KvRangeResult::revision))
         .ifPresent(keys -> moments.add(new Moment(now(), keys, told.get())));
     for (Supplier<Duration> step : agent.workerSteps()) {
       if (random.chance(0.6)) {
@@ -204,7 +204,7 @@ final class BackupWorld {
                       Optional.empty(), Optional.empty(), OptionalLong.of(past.keys().revision()))))
           .isEqualTo(past.keys());
       seen.merge("revision", 1, Integer::sum);
-      RangeAnswer then =
+      KvRangeResult then =
           recover(
               new RecoveryTarget(Optional.empty(), Optional.of(past.time()), OptionalLong.empty()));
       assertThat(then.revision())
@@ -216,7 +216,7 @@ final class BackupWorld {
   }
 
   /// While a gap is open, a user requests the revision that the error names.
-  private RangeAnswer latestRestorable() throws IOException {
+  private KvRangeResult latestRestorable() throws IOException {
     try {
       return recover(LATEST);
     } catch (IOException refused) {
@@ -239,7 +239,7 @@ final class BackupWorld {
     return ExportedStore.judged(Files.readAllBytes(scratch.file("file")));
   }
 
-  private RangeAnswer recover(RecoveryTarget target) throws IOException {
+  private KvRangeResult recover(RecoveryTarget target) throws IOException {
     return ExportedStore.restored(export(target), false, 0)
         .kv
         .range(RangeQuery.ofRange(ZERO, ZERO));

@@ -7,7 +7,7 @@ import io.coxswain.server.cluster.backup.ExportedStore;
 import io.coxswain.server.cluster.state.AppliedState;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import io.coxswain.tools.agent.Source;
 import io.grpc.Status;
 import java.io.IOException;
@@ -68,7 +68,7 @@ record SimulatedSource(SimulatedCluster cluster, AtomicLong told) implements Sou
   }
 
   private HashKVResponse hashOf(AppliedState state) {
-    HashAnswer hash = state.hash(0);
+    KvHashResult hash = state.hash(0);
     told.accumulateAndGet(hash.hashRevision(), Math::max);
     return HashKVResponse.newBuilder()
         .setHash(hash.hash())

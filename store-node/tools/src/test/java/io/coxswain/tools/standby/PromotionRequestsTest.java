@@ -42,7 +42,8 @@ class PromotionRequestsTest {
     assertThat(requests.lastRequest()).contains(request("force-1", State.RUNNING, ""));
 
     started.reversed().forEach(Runnable::run);
-    assertThat(requests.lastRequest()).contains(request("force-1", State.SUCCEEDED, "First. Second."));
+    assertThat(requests.lastRequest())
+        .contains(request("force-1", State.SUCCEEDED, "First. Second."));
   }
 
   @Test

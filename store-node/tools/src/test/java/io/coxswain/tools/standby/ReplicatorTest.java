@@ -302,7 +302,10 @@ class ReplicatorTest {
     archive.putSnapshot(
         Archive.backupIdAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
     archive.putManifest(
-        Manifest.newBuilder().setId(Archive.backupIdAt(Instant.EPOCH)).setIncarnation(EAST).build());
+        Manifest.newBuilder()
+            .setId(Archive.backupIdAt(Instant.EPOCH))
+            .setIncarnation(EAST)
+            .build());
     return archives;
   }
 

@@ -22,7 +22,11 @@ final class JavaText {
       char c = source.charAt(at);
       if (source.startsWith("//", at)) {
         int end = after(source, "\n", at);
-        source.substring(at, end).replace("///", "   ").replace("//", "  ").getChars(0, end - at, text, at);
+        source
+            .substring(at, end)
+            .replace("///", "   ")
+            .replace("//", "  ")
+            .getChars(0, end - at, text, at);
         // The indentation of the next line must not split a phrase.
         for (at = end; source.startsWith(" ", at); at++) {
           text[at] = ' ';

@@ -51,7 +51,8 @@ class ProseTest {
   @Test
   void findsAPhraseThatSpansLinesOrLiterals() throws IOException {
     write("cli/src/main/java/A.java", "String s = \"Read its last\"\n    + \" words.\";");
-    write("cli/src/main/java/package-info.java", "/// Read its last\n/// words."); write("cli/src/main/java/B.java", "  // Read its last\n  // words.\n  int a;");
+    write("cli/src/main/java/package-info.java", "/// Read its last\n/// words.");
+    write("cli/src/main/java/B.java", "  // Read its last\n  // words.\n  int a;");
 
     assertThat(problems(""))
         .hasSize(3)
@@ -68,7 +69,8 @@ class ProseTest {
 
   @Test
   void ignoresNamesAndOrdinaryUses() throws IOException {
-    write("cli/src/main/java/A.java", "/// @param founder see [#unfit()]\nlog(\"unfit\", founder);");
+    write(
+        "cli/src/main/java/A.java", "/// @param founder see [#unfit()]\nlog(\"unfit\", founder);");
     write("cli/src/main/java/package-info.java", "/// Start reading at [Authority].");
     write("crds/a.yaml", "unfit: true\nauthorityTrustDelay: 7d");
     write("deploy/local/up", "# It starts anew.\nstory=1; echo \"$story\"");

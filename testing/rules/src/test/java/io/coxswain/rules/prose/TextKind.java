@@ -17,7 +17,8 @@ enum TextKind {
 
   private static final Pattern CODE_OR_LINK =
       Pattern.compile("`[^`\n]+`|\\]\\([^)\\s]+\\)|https?://\\S+");
-  private static final Pattern JAVADOC_REFERENCE = Pattern.compile("\\[[\\w#.]+(\\([^)]*\\))?\\]|@param \\w+");
+  private static final Pattern JAVADOC_REFERENCE =
+      Pattern.compile("\\[[\\w#.]+(\\([^)]*\\))?\\]|@param \\w+");
   private static final Pattern YAML_KEY = Pattern.compile("(?m)^[ -]*[\\w\"]+:");
   private static final Pattern SHELL_COMMENT = Pattern.compile("(?m)(^|[ \t])#( .*)?$");
 

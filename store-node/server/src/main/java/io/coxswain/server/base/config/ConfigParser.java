@@ -229,7 +229,8 @@ final class ConfigParser {
     return Stream.of(NodeConfig.Logging.Level.values())
         .filter(known -> known.name().equalsIgnoreCase(level))
         .findFirst()
-        .orElseThrow(() -> settings.invalidChoiceError(LOG_LEVEL, "debug, info, warn, error, panic, fatal"));
+        .orElseThrow(
+            () -> settings.invalidChoiceError(LOG_LEVEL, "debug, info, warn, error, panic, fatal"));
   }
 
   private List<String> parseLogOutputs() {

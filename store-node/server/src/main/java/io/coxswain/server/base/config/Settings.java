@@ -154,14 +154,14 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
     }
 
     private void checkUnsupported(String key, String value) {
-      UnsupportedFlags.Unserved flag = UnsupportedFlags.find(key).orElseThrow();
+      UnsupportedFlags.FlagHandling flag = UnsupportedFlags.find(key).orElseThrow();
       if (flag.harmless().contains(normalize(key, value))) {
         return;
       }
       switch (flag) {
-        case UnsupportedFlags.Unserved.Ignored(String why, _) ->
+        case UnsupportedFlags.FlagHandling.Ignored(String why, _) ->
             warn("--%s is accepted and ignored: %s".formatted(key, why));
-        case UnsupportedFlags.Unserved.Refused(String why, _) ->
+        case UnsupportedFlags.FlagHandling.Refused(String why, _) ->
             throw new ConfigRefused(
                 "--%s=%s cannot be used: %s. Remove it.".formatted(key, value, why));
       }

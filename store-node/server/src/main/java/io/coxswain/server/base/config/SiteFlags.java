@@ -35,7 +35,8 @@ final class SiteFlags {
   }
 
   private static Site.Role role(Settings settings) {
-    String word = settings.requireOneOf(Flag.SITE_ROLE, List.of("full", "preferred", "tie-breaker"));
+    String word =
+        settings.requireOneOf(Flag.SITE_ROLE, List.of("full", "preferred", "tie-breaker"));
     return Site.Role.valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT));
   }
 

@@ -42,7 +42,8 @@ public sealed interface TokenSettings {
     for (int i = 1; i < parts.length; i++) {
       String[] pair = parts[i].split("=", -1);
       if (pair.length != 2 || options.put(pair[0], pair[1]) != null) {
-        throw invalidOptionsError(text, "options must have the form name=value and must not repeat");
+        throw invalidOptionsError(
+            text, "options must have the form name=value and must not repeat");
       }
     }
     return switch (parts[0]) {
@@ -56,7 +57,8 @@ public sealed interface TokenSettings {
   private static Jwt parseJwt(String text, Map<String, String> options, List<String> warnings) {
     String method = options.getOrDefault("sign-method", "");
     if (!METHODS.contains(method)) {
-      throw invalidOptionsError(text, "sign-method must be one of " + String.join(", ", sorted(METHODS)));
+      throw invalidOptionsError(
+          text, "sign-method must be one of " + String.join(", ", sorted(METHODS)));
     }
     String publicKey = options.getOrDefault("pub-key", "");
     String privateKey = options.getOrDefault("priv-key", "");

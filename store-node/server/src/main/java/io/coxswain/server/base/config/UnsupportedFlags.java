@@ -11,21 +11,21 @@ import java.util.TreeMap;
 final class UnsupportedFlags {
 
   /// How an unsupported flag is handled.
-  sealed interface Unserved {
+  sealed interface FlagHandling {
     String why();
 
     /// The values that match the member's actual behaviour. They are accepted without a warning.
     List<String> harmless();
 
     /// The flag is accepted with a warning and has no effect.
-    record Ignored(String why, List<String> harmless) implements Unserved {
+    record Ignored(String why, List<String> harmless) implements FlagHandling {
       public Ignored {
         harmless = List.copyOf(harmless);
       }
     }
 
     /// The flag is a configuration error.
-    record Refused(String why, List<String> harmless) implements Unserved {
+    record Refused(String why, List<String> harmless) implements FlagHandling {
       public Refused {
         harmless = List.copyOf(harmless);
       }
@@ -49,15 +49,15 @@ final class UnsupportedFlags {
           "v",
           "vv");
 
-  private static final Map<String, Unserved> BY_KEY = buildTable();
+  private static final Map<String, FlagHandling> BY_KEY = buildTable();
 
   private UnsupportedFlags() {}
 
   /// Looks up a flag that is not in [Flag].
-  static Optional<Unserved> find(String key) {
+  static Optional<FlagHandling> find(String key) {
     if (key.startsWith("experimental-")) {
       return Optional.of(
-          new Unserved.Ignored("etcd removed its experimental flags in 3.7", List.of()));
+          new FlagHandling.Ignored("etcd removed its experimental flags in 3.7", List.of()));
     }
     return Optional.ofNullable(BY_KEY.get(key));
   }
@@ -95,8 +95,8 @@ final class UnsupportedFlags {
           "experimental-stop-grpc-service-on-defrag",
           "experimental-enable-distributed-tracing");
 
-  private static Map<String, Unserved> buildTable() {
-    Map<String, Unserved> table = new TreeMap<>();
+  private static Map<String, FlagHandling> buildTable() {
+    Map<String, FlagHandling> table = new TreeMap<>();
     ignoreIrrelevantFlags(table);
     ignoreFixedBehaviourFlags(table);
     ignoreTracingFlags(table);
@@ -107,7 +107,7 @@ final class UnsupportedFlags {
     return table;
   }
 
-  private static void ignoreIrrelevantFlags(Map<String, Unserved> table) {
+  private static void ignoreIrrelevantFlags(Map<String, FlagHandling> table) {
     ignore(table, "WAL segments are deleted as soon as no member needs them", "max-wals");
     ignore(
         table,
@@ -147,7 +147,7 @@ final class UnsupportedFlags {
     ignore(table, "pprof is specific to Go; use jcmd and Java Flight Recorder", "enable-pprof");
   }
 
-  private static void ignoreTracingFlags(Map<String, Unserved> table) {
+  private static void ignoreTracingFlags(Map<String, FlagHandling> table) {
     ignore(
         table,
         "tracing is not implemented",
@@ -157,15 +157,16 @@ final class UnsupportedFlags {
         "distributed-tracing-sampling-rate");
   }
 
-  private static void ignoreFixedBehaviourFlags(Map<String, Unserved> table) {
+  private static void ignoreFixedBehaviourFlags(Map<String, FlagHandling> table) {
     ignore(table, "etcd also ignores it", REMOVED_LONG_AGO.toArray(String[]::new));
-    table.put("pre-vote", new Unserved.Ignored("pre-vote is always on", List.of("true")));
+    table.put("pre-vote", new FlagHandling.Ignored("pre-vote is always on", List.of("true")));
     table.put(
         "unsafe-no-fsync",
-        new Unserved.Ignored("a member acknowledges writes only after fsync", List.of("false")));
+        new FlagHandling.Ignored(
+            "a member acknowledges writes only after fsync", List.of("false")));
   }
 
-  private static void addSecurityFlags(Map<String, Unserved> table) {
+  private static void addSecurityFlags(Map<String, FlagHandling> table) {
     ignore(
         table,
         "a peer's certificate is not checked against its source address",
@@ -177,7 +178,7 @@ final class UnsupportedFlags {
         "");
   }
 
-  private static void addDiscoveryFlags(Map<String, Unserved> table) {
+  private static void addDiscoveryFlags(Map<String, FlagHandling> table) {
     for (String key :
         List.of("discovery", "discovery-proxy", "discovery-srv", "discovery-srv-name")) {
       refuse(
@@ -196,12 +197,12 @@ final class UnsupportedFlags {
         "discovery-keepalive-timeout");
     table.put(
         "discovery-insecure-skip-tls-verify",
-        new Unserved.Ignored(
+        new FlagHandling.Ignored(
             "certificates are always verified; set --discovery-cacert", List.of("false")));
   }
 
   /// Flags of etcd 3.5, which configurations often set to their defaults.
-  private static void addV2Flags(Map<String, Unserved> table) {
+  private static void addV2Flags(Map<String, FlagHandling> table) {
     refuse(
         table,
         "the v2 API is not served and its keys are not converted; move its clients to v3 first",
@@ -218,14 +219,14 @@ final class UnsupportedFlags {
         "proxy-write-timeout");
   }
 
-  private static void ignore(Map<String, Unserved> table, String why, String... keys) {
+  private static void ignore(Map<String, FlagHandling> table, String why, String... keys) {
     for (String key : keys) {
-      table.put(key, new Unserved.Ignored(why, List.of()));
+      table.put(key, new FlagHandling.Ignored(why, List.of()));
     }
   }
 
   private static void refuse(
-      Map<String, Unserved> table, String why, String key, String... harmless) {
-    table.put(key, new Unserved.Refused(why, List.of(harmless)));
+      Map<String, FlagHandling> table, String why, String key, String... harmless) {
+    table.put(key, new FlagHandling.Refused(why, List.of(harmless)));
   }
 }

@@ -51,7 +51,9 @@ final class YamlText {
           VALUES_MAX,
           "values");
       Iterator<Node> documents = new Yaml().composeAll(new StringReader(text)).iterator();
-      return documents.hasNext() ? new YamlText().convertWithinLimits(documents.next()) : Section.EMPTY;
+      return documents.hasNext()
+          ? new YamlText().convertWithinLimits(documents.next())
+          : Section.EMPTY;
     } catch (MarkedYAMLException malformed) {
       throw new IllegalArgumentException(
           "%s in line %d"
@@ -104,7 +106,9 @@ final class YamlText {
       if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
         merge(convertWithinLimits(entry.getValueNode()), merged);
       } else {
-        own.put(convertWithinLimits(entry.getKeyNode()).text(), convertWithinLimits(entry.getValueNode()));
+        own.put(
+            convertWithinLimits(entry.getKeyNode()).text(),
+            convertWithinLimits(entry.getValueNode()));
       }
     }
     merged.putAll(own);

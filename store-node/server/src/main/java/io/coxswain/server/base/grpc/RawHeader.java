@@ -11,10 +11,11 @@ public final class RawHeader {
   private RawHeader() {}
 
   public static Metadata.Key<byte[]> metadataKey(String name) {
-    return InternalMetadata.keyOf(name, new Unchanged());
+    return InternalMetadata.keyOf(name, new IdentityMarshaller());
   }
 
-  private static final class Unchanged implements InternalMetadata.TrustedAsciiMarshaller<byte[]> {
+  private static final class IdentityMarshaller
+      implements InternalMetadata.TrustedAsciiMarshaller<byte[]> {
     @Override
     public byte[] toAsciiString(byte[] value) {
       return value;

@@ -47,7 +47,9 @@ public final class KeyRangeSet {
 
   /// The parts of this set that lie in a range, which must not be empty. They do not overlap.
   public List<KeyRange> intersection(KeyRange range) {
-    return ranges.subRangeSet(toGuavaRange(range)).asRanges().stream().map(KeyRangeSet::toKeyRange).toList();
+    return ranges.subRangeSet(toGuavaRange(range)).asRanges().stream()
+        .map(KeyRangeSet::toKeyRange)
+        .toList();
   }
 
   /// The number of ranges after merging.

@@ -16,7 +16,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   private final BoundedQueue<E> urgent;
   private final Clock clock;
   private final ThreadLanes.UncaughtFailure uncaught;
-  private final ThreadLanes.Afterwards callerScheduler;
+  private final ThreadLanes.CallerScheduler callerScheduler;
   private final String name;
   private final Baton baton = new Baton();
 
@@ -39,7 +39,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
       Lanes.Bounds bounds,
       Clock clock,
       ThreadLanes.UncaughtFailure uncaught,
-      ThreadLanes.Afterwards callerScheduler) {
+      ThreadLanes.CallerScheduler callerScheduler) {
     this.bounds = bounds;
     this.ordinary = new BoundedQueue<>(bounds.waitingMax());
     this.urgent = new BoundedQueue<>(bounds.urgentMax());

@@ -20,21 +20,21 @@ public final class ThreadLanes implements Lanes {
   /// Defers a task until the calling thread has processed its current input. An event loop runs the
   /// task after it has read all its sockets.
   @FunctionalInterface
-  public interface Afterwards {
+  public interface CallerScheduler {
     /// Never defers, so a caller runs the lane's turn at once.
-    Afterwards NONE = _ -> false;
+    CallerScheduler NONE = _ -> false;
 
     /// Schedules `task` on the calling thread. Returns false if that thread cannot defer tasks.
     boolean trySchedule(Runnable task);
   }
 
   private final Clock clock;
-  private final Afterwards callerScheduler;
+  private final CallerScheduler callerScheduler;
   private final UncaughtFailure uncaught;
   private final List<LaneThread<?>> threads = new ArrayList<>();
   private volatile boolean closed;
 
-  public ThreadLanes(Clock clock, UncaughtFailure uncaught, Afterwards callerScheduler) {
+  public ThreadLanes(Clock clock, UncaughtFailure uncaught, CallerScheduler callerScheduler) {
     this.clock = clock;
     this.callerScheduler = callerScheduler;
     this.uncaught = uncaught;

@@ -39,7 +39,7 @@ public final class FileDisk implements Disk {
   private static final long BLOCK_BYTES_MAX = 64 << 10;
 
   private final Path root;
-  private final FileShrinker shrinker = new FileShrinker(new PassingThreads());
+  private final FileShrinker shrinker = new FileShrinker(new BackgroundThreads());
 
   /// Cached, because the lookup reads the mount table. Its sizes are still queried on every call.
   private volatile @Nullable FileStore fileSystem;

@@ -30,7 +30,8 @@ public final class Jvm {
   }
 
   public static long freeFileDescriptors() {
-    return operatingSystemBean().getMaxFileDescriptorCount() - operatingSystemBean().getOpenFileDescriptorCount();
+    return operatingSystemBean().getMaxFileDescriptorCount()
+        - operatingSystemBean().getOpenFileDescriptorCount();
   }
 
   /// Returns unused heap and native memory to the kernel, within seconds. Unlike `System.gc()`, G1's periodic collection is concurrent.

@@ -124,7 +124,8 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     List<String> names = settings.allowedNames();
     if (!names.isEmpty()
         && names.stream()
-            .noneMatch(name -> HostNames.coversDnsName(leaf, name) || HostNames.coversHost(leaf, name))) {
+            .noneMatch(
+                name -> HostNames.coversDnsName(leaf, name) || HostNames.coversHost(leaf, name))) {
       throw new Rejection(
           causes.failure(
               Kind.NOT_ALLOWED,

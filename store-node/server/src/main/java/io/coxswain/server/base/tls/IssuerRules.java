@@ -84,7 +84,8 @@ final class IssuerRules {
   private static void requireNoSha1(RejectionCauses presented, List<X509Certificate> signed)
       throws Rejection {
     if (signed.stream().anyMatch(one -> one.getSigAlgName().startsWith("SHA1with"))) {
-      throw invalidChainError(presented, "the certificate or an intermediate CA is signed with SHA-1");
+      throw invalidChainError(
+          presented, "the certificate or an intermediate CA is signed with SHA-1");
     }
   }
 
@@ -93,7 +94,8 @@ final class IssuerRules {
     X509Certificate root = path.getLast();
     int intermediates = path.size() - 2;
     if (root.getBasicConstraints() >= 0 && intermediates > root.getBasicConstraints()) {
-      throw invalidChainError(presented, "the chain is longer than the path length of its root CA allows");
+      throw invalidChainError(
+          presented, "the chain is longer than the path length of its root CA allows");
     }
     // The JDK applies name constraints only for CAs inside the path. The root can be included only
     // if it is its own issuer.

@@ -17,10 +17,13 @@ import java.util.stream.Stream;
 /// @param outgoing the certificate for outgoing connections
 /// @param authorities the trusted CAs, or empty to use the system's
 record Material(
-    Shown own, Shown outgoing, List<X509Certificate> authorities, Optional<X509CRL> revoked) {
+    ChainAndKey own,
+    ChainAndKey outgoing,
+    List<X509Certificate> authorities,
+    Optional<X509CRL> revoked) {
 
   /// A certificate chain that this member presents, with its private key.
-  record Shown(List<X509Certificate> chain, PrivateKey key) {
+  record ChainAndKey(List<X509Certificate> chain, PrivateKey key) {
     X509Certificate leaf() {
       return chain.getFirst();
     }
@@ -32,9 +35,10 @@ record Material(
 
   /// @param verified pairs whose keys are known to match. The check signs and verifies, which is too slow to repeat for unchanged files
   /// @throws IOException if a file can't be used, which may also mean that it is being replaced. The message names its flag
-  static Material read(TlsSide side, TlsSettings settings, PemFiles files, List<Shown> verified)
+  static Material read(
+      TlsSide side, TlsSettings settings, PemFiles files, List<ChainAndKey> verified)
       throws IOException {
-    Shown own = readKeyPair(side.flag(""), settings.own().orElseThrow(), files, verified);
+    ChainAndKey own = readKeyPair(side.flag(""), settings.own().orElseThrow(), files, verified);
     requireCipherSuite(side, settings.protocols(), own);
     return new Material(
         own,
@@ -57,8 +61,9 @@ record Material(
     }
   }
 
-  private static Shown readKeyPair(
-      String flagPrefix, KeyPair pair, PemFiles files, List<Shown> verified) throws IOException {
+  private static ChainAndKey readKeyPair(
+      String flagPrefix, KeyPair pair, PemFiles files, List<ChainAndKey> verified)
+      throws IOException {
     String certFlag = flagPrefix + "cert-file";
     String keyFlag = flagPrefix + "key-file";
     List<X509Certificate> chain = read(certFlag, pair.certFile(), files::certificates);
@@ -68,7 +73,7 @@ record Material(
               .formatted(certFlag, pair.certFile(), KeyType.ALL));
     }
     PrivateKey key = read(keyFlag, pair.keyFile(), files::key);
-    Shown found = new Shown(chain, key);
+    ChainAndKey found = new ChainAndKey(chain, key);
     if (!verified.contains(found) && !new KeyedCertificate(chain.getFirst(), key).keyMatches()) {
       throw new IOException(
           "%s: the key in %s does not match the certificate in %s (%s); in a chain, the member's own certificate comes first"
@@ -78,8 +83,8 @@ record Material(
   }
 
   /// Checks that a configured cipher suite fits the key. The suites of TLS 1.3 fit every key.
-  private static void requireCipherSuite(TlsSide side, TlsSettings.Protocols protocols, Shown own)
-      throws IOException {
+  private static void requireCipherSuite(
+      TlsSide side, TlsSettings.Protocols protocols, ChainAndKey own) throws IOException {
     KeyType type = KeyType.of(own.leaf()).orElseThrow();
     if (!protocols.versions().contains("TLSv1.3")
         && !protocols.cipherSuites().isEmpty()

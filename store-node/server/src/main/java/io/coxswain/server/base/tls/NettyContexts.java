@@ -34,7 +34,8 @@ record NettyContexts(
             trust,
             ApplicationProtocolNames.HTTP_2,
             ApplicationProtocolNames.HTTP_1_1);
-    SslContextBuilder http1 = serverBuilder(settings, material, trust, ApplicationProtocolNames.HTTP_1_1);
+    SslContextBuilder http1 =
+        serverBuilder(settings, material, trust, ApplicationProtocolNames.HTTP_1_1);
     SslContextBuilder calling =
         GrpcSslContexts.configure(
             SslContextBuilder.forClient()

@@ -18,11 +18,11 @@ public final class PlaintextCallers {
   private static final long RETENTION_NANOS = Duration.ofMinutes(90).toNanos();
 
   private final Clock clock;
-  private final Map<String, Seen> byAddress = new ConcurrentHashMap<>();
+  private final Map<String, AddressActivity> byAddress = new ConcurrentHashMap<>();
 
   /// @param open the number of open connections
   /// @param lastNanos when a connection was last opened or closed
-  private record Seen(int open, long lastNanos) {}
+  private record AddressActivity(int open, long lastNanos) {}
 
   public PlaintextCallers(Clock clock) {
     this.clock = clock;
@@ -39,7 +39,10 @@ public final class PlaintextCallers {
 
   private void adjustOpenCount(String address, int delta) {
     long now = clock.nanoTime();
-    byAddress.merge(address, new Seen(delta, now), (seen, _) -> new Seen(seen.open() + delta, now));
+    byAddress.merge(
+        address,
+        new AddressActivity(delta, now),
+        (seen, _) -> new AddressActivity(seen.open() + delta, now));
     byAddress.values().removeIf(seen -> isExpired(seen, now));
     if (byAddress.size() > ADDRESSES_MAX) {
       byAddress.entrySet().stream()
@@ -49,7 +52,7 @@ public final class PlaintextCallers {
     }
   }
 
-  private static boolean isExpired(Seen seen, long now) {
+  private static boolean isExpired(AddressActivity seen, long now) {
     return seen.open() <= 0 && now - seen.lastNanos() >= RETENTION_NANOS;
   }
 

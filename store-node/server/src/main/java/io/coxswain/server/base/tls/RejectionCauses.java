@@ -60,7 +60,8 @@ record RejectionCauses(
       return validityFailure(outdated.get());
     }
     if (authorities.valid().isEmpty()
-        || Throwables.getCausalChain(rejection).stream().anyMatch(RejectionCauses::isNoTrustPathError)) {
+        || Throwables.getCausalChain(rejection).stream()
+            .anyMatch(RejectionCauses::isNoTrustPathError)) {
       return failure(
           Kind.UNKNOWN_CA,
           "the certificate is signed by an unknown authority, "

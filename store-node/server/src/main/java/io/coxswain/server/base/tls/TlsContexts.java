@@ -36,14 +36,14 @@ public final class TlsContexts {
   private final HandshakeLog log;
   private final ProviderChoice providers;
   private final PlaintextCallers plaintext;
-  private Made loaded;
+  private LoadedContexts loaded;
   private String lastLoggedError = "";
   private Instant warned = Instant.EPOCH;
   private long checkedNanos;
 
   /// @param contexts the contexts by provider; the second provider is added when a connection needs
   ///     it
-  private record Made(
+  private record LoadedContexts(
       Material material,
       Authorities authorities,
       CertificateVerifier trust,
@@ -87,17 +87,17 @@ public final class TlsContexts {
   }
 
   synchronized NettyContexts contextsForIncoming(String host) {
-    Made now = reloadIfDue();
+    LoadedContexts now = reloadIfDue();
     return contexts(now, providers.forIncoming(now.material, host));
   }
 
   /// Returns the context for outgoing connections.
   public synchronized SslContext clientContext() {
-    Made now = reloadIfDue();
+    LoadedContexts now = reloadIfDue();
     return contexts(now, providers.forOutgoing(now.material)).clientContext();
   }
 
-  private NettyContexts contexts(Made of, SslProvider provider) {
+  private NettyContexts contexts(LoadedContexts of, SslProvider provider) {
     return of.contexts.computeIfAbsent(
         provider,
         _ -> {
@@ -136,7 +136,7 @@ public final class TlsContexts {
     return reloadIfDue().material.own().leaf().getNotAfter().toInstant();
   }
 
-  private synchronized Made reloadIfDue() {
+  private synchronized LoadedContexts reloadIfDue() {
     long now = clock.nanoTime();
     if (now - checkedNanos >= RELOAD_INTERVAL_NANOS) {
       checkedNanos = now;
@@ -167,7 +167,8 @@ public final class TlsContexts {
       if (!loaded.authorities.isUnchangedAt(now())) {
         loaded = build(loaded.material);
       }
-      List<Material.Shown> verified = List.of(loaded.material.own(), loaded.material.outgoing());
+      List<Material.ChainAndKey> verified =
+          List.of(loaded.material.own(), loaded.material.outgoing());
       Material found = Material.read(side, settings, files, verified);
       if (!found.equals(loaded.material)) {
         loaded = build(found);
@@ -189,7 +190,7 @@ public final class TlsContexts {
     }
   }
 
-  private Made build(Material material) throws IOException, GeneralSecurityException {
+  private LoadedContexts build(Material material) throws IOException, GeneralSecurityException {
     Authorities authorities =
         settings.selfSigned().isPresent()
             ? new Authorities(List.of(), List.of())
@@ -200,7 +201,7 @@ public final class TlsContexts {
     SslProvider provider = providers.forOutgoing(material);
     Map<SslProvider, NettyContexts> contexts = new EnumMap<>(SslProvider.class);
     contexts.put(provider, NettyContexts.of(provider, settings, material, trust));
-    return new Made(material, authorities, trust, contexts);
+    return new LoadedContexts(material, authorities, trust, contexts);
   }
 
   private Instant now() {

@@ -81,7 +81,9 @@ public final class TlsDetector extends ByteToMessageDecoder {
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (in.getByte(in.readerIndex()) == HANDSHAKE) {
       SslHandler tls =
-          protocols.apply(contexts.contextsForIncoming(hostOf(context))).newHandler(context.alloc());
+          protocols
+              .apply(contexts.contextsForIncoming(hostOf(context)))
+              .newHandler(context.alloc());
       tls.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
       context.pipeline().addAfter(context.name(), null, new Handshake());
       context.pipeline().addAfter(context.name(), null, tls);

@@ -22,7 +22,7 @@ import io.coxswain.server.statemachine.lease.LeaseRecords;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.watch.AppliedRevision;
 import io.coxswain.server.statemachine.watch.WatchFeed;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import io.coxswain.server.storage.mvcc.MvccStore;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.StoreStats;
@@ -73,7 +73,7 @@ public final class LoadedSnapshot implements Replica {
         ReplicatedState.open(
             store,
             kv,
-            new ReplicatedState.Neighbours(
+            new ReplicatedState.StateMachineDependencies(
                 new LeaseStore(() -> {}, memory),
                 new NoWatchers(),
                 WorkObserver.NONE,
@@ -93,7 +93,7 @@ public final class LoadedSnapshot implements Replica {
 
   @Override
   public HashKVResponse hash(long revision) {
-    HashAnswer answer = kv.hash(Math.max(revision, kv.compactedRevision()));
+    KvHashResult answer = kv.hash(Math.max(revision, kv.compactedRevision()));
     return HashKVResponse.newBuilder()
         .setHash(answer.hash())
         .setCompactRevision(answer.compactRevision())

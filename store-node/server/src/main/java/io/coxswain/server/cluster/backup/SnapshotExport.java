@@ -52,7 +52,8 @@ final class SnapshotExport implements ExportLane.Work {
           .addKeyValue("total-bytes", progress.workDone() + remainingBytes)
           .log("still sending a snapshot to a client");
     }
-    ByteString blob = blobBytes == 0 ? ByteString.copyFrom(digest.digest()) : dequeueBlob(blobBytes);
+    ByteString blob =
+        blobBytes == 0 ? ByteString.copyFrom(digest.digest()) : dequeueBlob(blobBytes);
     out.accept(
         SnapshotResponse.newBuilder()
             .setBlob(blob)

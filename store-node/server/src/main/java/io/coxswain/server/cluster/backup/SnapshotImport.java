@@ -232,7 +232,8 @@ public final class SnapshotImport {
   private void importAuth(BucketEntry entry) {
     String key = entry.key().toStringUtf8();
     // Fail closed: any value other than false enables authentication.
-    if (key.equals(EtcdSchema.AUTH_ENABLED) && !entry.value().equals(EtcdSchema.encodeBoolean(false))) {
+    if (key.equals(EtcdSchema.AUTH_ENABLED)
+        && !entry.value().equals(EtcdSchema.encodeBoolean(false))) {
       authEnabled = true;
       StoredAuth.restoreEnabled(batch);
     } else if (key.equals(EtcdSchema.AUTH_REVISION)) {

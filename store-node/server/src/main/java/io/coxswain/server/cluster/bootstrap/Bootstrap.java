@@ -93,7 +93,7 @@ public final class Bootstrap {
       // A peer that has applied only some of the initial entries has an incomplete list.
       long knownIndex = Math.max(known.index(), others.size() + 1);
       return RemotePeers.newestCluster(replies)
-          .map(Census.Cluster::members)
+          .map(ClusterFinder.Cluster::members)
           .filter(list -> list.index() > knownIndex && !others.stream().allMatch(listedIn(list)))
           .flatMap(list ->
               list.toSnapshot()
@@ -104,7 +104,8 @@ public final class Bootstrap {
 
     private static Predicate<List<URI>> listedIn(MemberList list) {
       return address ->
-          list.members().stream().anyMatch(member -> UrlComparison.areLiterallyEqual(address, peerUrlsOf(member)));
+          list.members().stream()
+              .anyMatch(member -> UrlComparison.areLiterallyEqual(address, peerUrlsOf(member)));
     }
 
     private Plan withVoters(CurrentVoters voters, MemberList list) {
@@ -165,7 +166,7 @@ public final class Bootstrap {
   }
 
   /// @param clusterFinder queries the running cluster, if this member is joining one
-  public Plan plan(Census clusterFinder) throws IOException, InterruptedException {
+  public Plan plan(ClusterFinder clusterFinder) throws IOException, InterruptedException {
     if (wal.exists()) {
       reverted.requireAbsent();
       WriteAheadLog.Opened opened = wal.reopen(config);
@@ -235,8 +236,9 @@ public final class Bootstrap {
 
   /// Plans joining an existing cluster. The member is identified by the peer URLs with which it was
   /// added, so its advertised URLs are not checked.
-  private Plan planJoin(List<URI> ownUrls, Census clusterFinder) throws IOException, InterruptedException {
-    Census.Cluster cluster = clusterFinder.find(otherMembersPeerUrls());
+  private Plan planJoin(List<URI> ownUrls, ClusterFinder clusterFinder)
+      throws IOException, InterruptedException {
+    ClusterFinder.Cluster cluster = clusterFinder.find(otherMembersPeerUrls());
     Member self = findSelf(ownUrls, cluster.members().members());
     CurrentVoters voters = CurrentVoters.of(cluster.members(), self);
     LogIdentity identity = new LogIdentity(self.id(), cluster.id());
@@ -255,9 +257,14 @@ public final class Bootstrap {
   /// literally. Exactly one member must match.
   private Member findSelf(List<URI> ownUrls, List<Member> members) {
     List<Member> found =
-        members.stream().filter(member -> UrlComparison.areLiterallyEqual(ownUrls, peerUrlsOf(member))).toList();
+        members.stream()
+            .filter(member -> UrlComparison.areLiterallyEqual(ownUrls, peerUrlsOf(member)))
+            .toList();
     if (found.isEmpty()) {
-      found = members.stream().filter(member -> urls.areEquivalent(ownUrls, peerUrlsOf(member))).toList();
+      found =
+          members.stream()
+              .filter(member -> urls.areEquivalent(ownUrls, peerUrlsOf(member)))
+              .toList();
     }
     if (found.size() != 1) {
       throw new ConfigRefused(
@@ -280,7 +287,7 @@ public final class Bootstrap {
   }
 
   /// Queries the members of a running cluster.
-  public interface Census {
+  public interface ClusterFinder {
     /// Returns the cluster at these addresses. Blocks until a member responds.
     Cluster find(List<List<URI>> addresses) throws IOException, InterruptedException;
 

@@ -76,7 +76,8 @@ public final class EtcdConversion {
   ///     come from an unsupported release
   public void run(Disk target, StateStore.Opener stores, Settings settings) throws IOException {
     if (isRestored()) {
-      var _ = new Restore(target, stores, settings.memory(), settings.timing()).run(toRestoreRequest());
+      var _ =
+          new Restore(target, stores, settings.memory(), settings.timing()).run(toRestoreRequest());
       return;
     }
     long term = appliedTerm();
@@ -167,7 +168,8 @@ public final class EtcdConversion {
   private void writeState(StateStore store, MemberList members, long term, Settings settings)
       throws IOException {
     var _ =
-        SnapshotImport.run(database.newDataReader(), store, settings.memory(), EtcdLogTranslator::translate);
+        SnapshotImport.run(
+            database.newDataReader(), store, settings.memory(), EtcdLogTranslator::translate);
     AppliedMetadata empty = ReplicatedState.readAppliedMetadata(store, settings.timing());
     try (StateStore.Batch batch = store.newBatch()) {
       MetadataRecords.put(

@@ -82,7 +82,8 @@ public final class Layouts {
         }
         attached.add(part);
       } else if (before.contains(part) && disk.exists(part) && disk.list(part).isEmpty()) {
-        throw missingDiskFault(part + " is an empty directory, and was a mount point or a link", part);
+        throw missingDiskFault(
+            part + " is an empty directory, and was a mount point or a link", part);
       }
     }
     if (attached.isEmpty()) {

@@ -218,8 +218,8 @@ public final class QuorumRecovery {
         List<Entry> batch = log.read(from, READ_BYTES);
         reached =
             batch.stream()
-                .anyMatch(
-                    entry -> entry.index() <= lastIndex && LevelEntries.raisesLevelTo(level, entry));
+                .anyMatch(entry ->
+                    entry.index() <= lastIndex && LevelEntries.raisesLevelTo(level, entry));
         from = batch.getLast().index() + 1;
       }
       return reached;

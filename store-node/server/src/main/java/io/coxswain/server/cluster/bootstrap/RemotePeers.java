@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /// Queries other members before this one takes part in Raft. It blocks the startup thread, and
 /// periodically logs which members it is waiting for.
-public final class RemotePeers implements Bootstrap.Census {
+public final class RemotePeers implements Bootstrap.ClusterFinder {
   private static final Logger LOG = LoggerFactory.getLogger(RemotePeers.class);
 
   private static final long PAUSE_MILLIS = 100;
@@ -56,7 +56,9 @@ public final class RemotePeers implements Bootstrap.Census {
       if (newest.isPresent()) {
         return newest.get();
       }
-      sleepBeforeRetry(round, "no cluster member has responded yet; trying " + addresses + recall.describeFailures());
+      sleepBeforeRetry(
+          round,
+          "no cluster member has responded yet; trying " + addresses + recall.describeFailures());
     }
   }
 

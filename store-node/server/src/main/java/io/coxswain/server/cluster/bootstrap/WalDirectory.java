@@ -74,7 +74,8 @@ public final class WalDirectory {
   }
 
   private static void refuseForeignLog(Disk data, Disk log, String path) throws IOException {
-    boolean pairedElsewhere = !readPairing(log).isEmpty() && !readPairing(log).equals(readPairing(data));
+    boolean pairedElsewhere =
+        !readPairing(log).isEmpty() && !readPairing(log).equals(readPairing(data));
     if (pairedElsewhere || !data.exists(DataLayout.MEMBER)) {
       throw mismatchFault(
           "the WAL in %s belongs to another data directory".formatted(path),
@@ -89,7 +90,8 @@ public final class WalDirectory {
         && !data.exists(DataLayout.WAL_RECOVERED)
         && !readPairing(data).isEmpty()) {
       throw mismatchFault(
-          "the WAL is missing; its last location was " + readPairing(data).replaceFirst("\\S+ ", ""),
+          "the WAL is missing; its last location was "
+              + readPairing(data).replaceFirst("\\S+ ", ""),
           "Set --wal-dir to that directory and check that it is mounted. If the WAL is"
               + " lost, remove this member from the cluster and add a new one with empty"
               + " directories.");

@@ -14,10 +14,10 @@ import java.util.function.LongPredicate;
 /// Only then is it safe to propose it again (timing.md, "Requests in flight survive"; Raft thesis
 /// 3.6.3).
 final class InFlightProposals {
-  private record Handed(ConsensusEvent.Propose request, long term) {}
+  private record SubmittedProposal(ConsensusEvent.Propose request, long term) {}
 
   private final LongPredicate isWaiting;
-  private final ArrayDeque<Handed> submitted = new ArrayDeque<>();
+  private final ArrayDeque<SubmittedProposal> submitted = new ArrayDeque<>();
 
   /// @param isWaiting whether a caller still waits for a request ID
   InFlightProposals(LongPredicate isWaiting) {
@@ -27,7 +27,7 @@ final class InFlightProposals {
   /// Records requests that the core accepted in `term`.
   void add(List<ConsensusEvent.Propose> requests, long term) {
     dropCompletedHead();
-    requests.forEach(request -> submitted.add(new Handed(request, term)));
+    requests.forEach(request -> submitted.add(new SubmittedProposal(request, term)));
   }
 
   /// Removes and returns the pending requests submitted before `term`, in submission order. They

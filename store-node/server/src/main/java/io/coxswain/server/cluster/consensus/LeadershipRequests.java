@@ -13,13 +13,17 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
   /// Returns the Raft status. The future completes on the consensus lane.
   public CompletableFuture<RaftStatus> raftStatus() {
     CompletableFuture<RaftStatus> status = new CompletableFuture<>();
-    return consensus.offerUrgent(new ConsensusEvent.Describe(status)) ? status : failedWithStopped();
+    return consensus.offerUrgent(new ConsensusEvent.Describe(status))
+        ? status
+        : failedWithStopped();
   }
 
   @Override
   public CompletableFuture<Void> transferTo(long targetId) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    return consensus.offerUrgent(new ConsensusEvent.Transfer(targetId, done)) ? done : failedWithStopped();
+    return consensus.offerUrgent(new ConsensusEvent.Transfer(targetId, done))
+        ? done
+        : failedWithStopped();
   }
 
   /// Transfers leadership to the voter with the longest log. Completes with false if this member is

@@ -5,7 +5,7 @@ import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.statemachine.contract.Membership;
-import io.coxswain.server.statemachine.contract.MembershipMoved;
+import io.coxswain.server.statemachine.contract.StaleMembershipIndex;
 import io.coxswain.server.statemachine.membership.MemberList;
 import io.coxswain.server.statemachine.membership.ReconfigCheck;
 import java.util.Optional;
@@ -106,7 +106,8 @@ public final class MembershipProposer implements Membership {
           expectedIndex,
           new ReconfigCheck.Proposer(memberId, requestId, clock.wallMillis() / 1000),
           verdict ->
-              toException(verdict).ifPresent(failure -> pending.changes().fail(requestId, failure)));
+              toException(verdict)
+                  .ifPresent(failure -> pending.changes().fail(requestId, failure)));
     } else {
       world
           .toLeader()
@@ -167,7 +168,8 @@ public final class MembershipProposer implements Membership {
   private static Optional<RuntimeException> toException(ReconfigCheck.Verdict verdict) {
     return switch (verdict) {
       case ReconfigCheck.Verdict.Denied(WireError error) -> Optional.of(new RequestFailed(error));
-      case ReconfigCheck.Verdict.Outdated(long index) -> Optional.of(new MembershipMoved(index));
+      case ReconfigCheck.Verdict.Outdated(long index) ->
+          Optional.of(new StaleMembershipIndex(index));
       case ReconfigCheck.Verdict.Allowed _ -> Optional.empty();
     };
   }

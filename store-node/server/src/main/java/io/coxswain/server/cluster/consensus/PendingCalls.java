@@ -14,7 +14,7 @@ public record PendingCalls(
     long memberId,
     PendingRequests<Proposals.Applied> requests,
     PendingRequests<Membership.Snapshot> changes)
-    implements Callers.Waiting {
+    implements Callers.AwaitedRequests {
   /// The limit on pending requests, far above what a busy member has in flight. Further requests
   /// are rejected.
   private static final int COUNT_MAX = 50_000;
@@ -44,8 +44,8 @@ public record PendingCalls(
   /// Completes the call that waits for this outcome, if there is one.
   public void complete(Outcome outcome) {
     switch (outcome) {
-      case Outcome.Silent() -> {}
-      case Outcome.Answered(long proposer, long requestId, var response) -> {
+      case Outcome.EmptyEntryApplied() -> {}
+      case Outcome.RequestApplied(long proposer, long requestId, var response) -> {
         if (proposer == memberId) {
           requests.complete(requestId, response);
         }
@@ -55,7 +55,7 @@ public record PendingCalls(
           requests.fail(requestId, error);
         }
       }
-      case Outcome.Unanswerable(long proposer, long requestId) -> {
+      case Outcome.ResponseOverLimit(long proposer, long requestId) -> {
         if (proposer == memberId) {
           // The request was applied, so the error must not suggest that it was rejected.
           requests.fail(requestId, WireError.TIMEOUT);

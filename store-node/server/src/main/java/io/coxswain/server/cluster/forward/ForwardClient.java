@@ -11,9 +11,9 @@ import io.coxswain.server.cluster.peer.MemberNetwork;
 import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.server.statemachine.contract.Causes;
 import io.coxswain.server.statemachine.contract.Membership.Change;
-import io.coxswain.server.statemachine.contract.MembershipMoved;
+import io.coxswain.server.statemachine.contract.StaleMembershipIndex;
 import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -44,10 +44,13 @@ public final class ForwardClient implements PeerCalls {
   }
 
   @Override
-  public CompletableFuture<HashAnswer> requestHash(long member, long revision, Duration localDuration) {
+  public CompletableFuture<KvHashResult> requestHash(
+      long member, long revision, Duration localDuration) {
     return ForwardCodec.failOnError(
             transport.forward(
-                member, ForwardCodec.hashRequest(revision), deadlines.hashTimeout(member, localDuration)))
+                member,
+                ForwardCodec.hashRequest(revision),
+                deadlines.hashTimeout(member, localDuration)))
         .thenApply(ForwardCodec::hashReply);
   }
 
@@ -85,12 +88,13 @@ public final class ForwardClient implements PeerCalls {
                         : new RequestFailed(WireError.NO_LEADER));
               } else if (!reply.getMembershipChange().getProposed()) {
                 onRefused.accept(
-                    new MembershipMoved(reply.getMembershipChange().getMembershipIndex()));
+                    new StaleMembershipIndex(reply.getMembershipChange().getMembershipIndex()));
               }
             });
   }
 
   private CompletableFuture<ForwardReply> call(long member, ForwardRequest request) {
-    return ForwardCodec.failOnError(transport.forward(member, request, deadlines.peerCallTimeout(member)));
+    return ForwardCodec.failOnError(
+        transport.forward(member, request, deadlines.peerCallTimeout(member)));
   }
 }

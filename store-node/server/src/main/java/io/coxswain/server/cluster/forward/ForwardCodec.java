@@ -20,7 +20,7 @@ import io.coxswain.server.statemachine.contract.Causes;
 import io.coxswain.server.statemachine.contract.Membership.Change;
 import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.statemachine.membership.ReconfigCheck;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -138,7 +138,7 @@ public final class ForwardCodec {
         .build();
   }
 
-  static ForwardReply hashReply(HashAnswer found) {
+  static ForwardReply hashReply(KvHashResult found) {
     return ForwardReply.newBuilder()
         .setHashInspection(
             HashInspectionResult.newBuilder()
@@ -149,9 +149,9 @@ public final class ForwardCodec {
         .build();
   }
 
-  static HashAnswer hashReply(ForwardReply reply) {
+  static KvHashResult hashReply(ForwardReply reply) {
     HashInspectionResult result = reply.getHashInspection();
-    return new HashAnswer(
+    return new KvHashResult(
         result.getHash(),
         result.getCompactRevision(),
         result.getHashRevision(),

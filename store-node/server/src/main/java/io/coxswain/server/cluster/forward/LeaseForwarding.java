@@ -36,7 +36,8 @@ public final class LeaseForwarding implements LeaseReads {
 
   @Override
   public CompletableFuture<Long> keepAlive(long leaseId) {
-    return leader.call(id -> id == memberId ? lessor.renew(leaseId) : peers.renewLease(id, leaseId));
+    return leader.call(
+        id -> id == memberId ? lessor.renew(leaseId) : peers.renewLease(id, leaseId));
   }
 
   @Override

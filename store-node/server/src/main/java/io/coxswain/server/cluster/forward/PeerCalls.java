@@ -5,7 +5,7 @@ import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.cluster.consensus.MembershipProposer;
 import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
   /// Asks a member for a hash of everything up to a revision.
   ///
   /// @param localDuration how long this member took for the same hash
-  CompletableFuture<HashAnswer> requestHash(long member, long revision, Duration localDuration);
+  CompletableFuture<KvHashResult> requestHash(long member, long revision, Duration localDuration);
 
   /// Sends an assessment to a member and returns that member's telemetry.
   CompletableFuture<Telemetry> exchangeTelemetry(long member, Assessment assessment);

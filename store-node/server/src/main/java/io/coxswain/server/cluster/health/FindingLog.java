@@ -20,7 +20,8 @@ public final class FindingLog {
   public static void logChanges(List<Finding> before, List<Finding> after) {
     for (Finding now : after) {
       if (before.stream()
-          .noneMatch(old -> hasSameCauseAndCulprit(old, now) && old.getHarmful() == now.getHarmful())) {
+          .noneMatch(
+              old -> hasSameCauseAndCulprit(old, now) && old.getHarmful() == now.getHarmful())) {
         (now.getHarmful() ? LOG.atWarn() : LOG.atInfo())
             .addKeyValue("cause", now.getCause())
             .addKeyValue("culprit", now.getCulprit())

@@ -57,7 +57,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       Deadlines deadlines) {}
 
   /// @param status the Raft status at startup
-  public HealthMonitor(Mailbox<RaftStatus> mailbox, Context member, RaftStatus status, Clock clock) {
+  public HealthMonitor(
+      Mailbox<RaftStatus> mailbox, Context member, RaftStatus status, Clock clock) {
     this.mailbox = mailbox;
     this.member = member;
     this.status = status;
@@ -117,7 +118,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
 
     Health before = health;
     Observation observation = observer.observe(status, before, nowMillis, paused);
-    Health after = history.updateAndAnnotate(HealthRule.evaluate(observation), observation, nowMillis);
+    Health after =
+        history.updateAndAnnotate(HealthRule.evaluate(observation), observation, nowMillis);
     health = after;
     member
         .network()
@@ -127,7 +129,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
                 .setRecovering(after.getRecovering())
                 .build());
     if (!awaitsStatus) {
-      moves.moveLeadershipIfNeeded(status, observation.cluster(), after.getSickness(), member.members().get());
+      moves.moveLeadershipIfNeeded(
+          status, observation.cluster(), after.getSickness(), member.members().get());
     }
     logHealthChanges(before, after);
   }

@@ -37,7 +37,8 @@ final class HealthMoves {
 
   /// Moves leadership if [LeadershipRule] asks for it in two consecutive checks. One check is not
   /// enough, because the members' reports arrive at different times. Call this once per check.
-  void moveLeadershipIfNeeded(RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
+  void moveLeadershipIfNeeded(
+      RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
     boolean leads = status.role() == RoleKind.LEADER;
     checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;
     Optional<LeadershipRule.Move> move =

@@ -45,7 +45,7 @@ final class HealthObserver {
   /// @param paused whether a process pause delayed this check
   Observation observe(RaftStatus status, Health before, long nowMillis, boolean paused) {
     long deadline = deadlines.progressTimeout().toMillis();
-    Map<Long, Reception.Signs> activity = network.drainPeerActivity();
+    Map<Long, Reception.PeerActivity> activity = network.drainPeerActivity();
     long proposed = status.role() == RoleKind.LEADER ? status.lastIndex() : 0;
     HealthReport.Builder own =
         HealthReport.newBuilder()
@@ -68,7 +68,7 @@ final class HealthObserver {
 
     Set<Long> refusing = new HashSet<>();
     long committed = status.commit();
-    for (Map.Entry<Long, Reception.Signs> peer : activity.entrySet()) {
+    for (Map.Entry<Long, Reception.PeerActivity> peer : activity.entrySet()) {
       committed = Math.max(committed, peer.getValue().appliedIndex());
       if (peer.getValue().refusing()) {
         refusing.add(peer.getKey());
@@ -76,7 +76,8 @@ final class HealthObserver {
     }
     List<Long> voters = status.conf().voters();
     long applicable =
-        Math.min(indexAppliedByQuorum(voters, activity), Math.min(status.commit(), status.persisted()));
+        Math.min(
+            indexAppliedByQuorum(voters, activity), Math.min(status.commit(), status.persisted()));
     return new Observation(
         new Connectivity(status.id(), voters, reports, refusing),
         log.update(committed, status.commit(), nowMillis),
@@ -86,10 +87,11 @@ final class HealthObserver {
   }
 
   /// Updates each link's tracker, and returns whether any link has just started to look blocked.
-  private boolean updateLinkTrackers(long self, Map<Long, Reception.Signs> activity, boolean paused) {
+  private boolean updateLinkTrackers(
+      long self, Map<Long, Reception.PeerActivity> activity, boolean paused) {
     links.keySet().retainAll(activity.keySet());
     boolean suspect = false;
-    for (Map.Entry<Long, Reception.Signs> peer : activity.entrySet()) {
+    for (Map.Entry<Long, Reception.PeerActivity> peer : activity.entrySet()) {
       LinkTracker link =
           links.computeIfAbsent(
               peer.getKey(),
@@ -100,10 +102,11 @@ final class HealthObserver {
   }
 
   /// The highest index that a quorum of voters has applied, not counting this member.
-  private static long indexAppliedByQuorum(List<Long> voters, Map<Long, Reception.Signs> activity) {
+  private static long indexAppliedByQuorum(
+      List<Long> voters, Map<Long, Reception.PeerActivity> activity) {
     long[] applied = new long[voters.size()];
     for (int i = 0; i < applied.length; i++) {
-      Reception.Signs peer = activity.get(voters.get(i));
+      Reception.PeerActivity peer = activity.get(voters.get(i));
       applied[i] = peer == null ? 0 : peer.appliedIndex();
     }
     Arrays.sort(applied);

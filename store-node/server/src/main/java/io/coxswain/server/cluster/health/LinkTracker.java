@@ -45,7 +45,7 @@ final class LinkTracker {
   /// just become late while the control connection still works.
   ///
   /// @param paused whether this process was paused, and so cannot tell if the link was stable
-  boolean recordActivity(Reception.Signs activity, boolean paused) {
+  boolean recordActivity(Reception.PeerActivity activity, boolean paused) {
     everHeard |= activity.control();
     controlSilence = activity.control() ? 0 : controlSilence + 1;
     appendSilence = activity.append() ? 0 : appendSilence + 1;
@@ -69,7 +69,8 @@ final class LinkTracker {
       probe.update(nowMillis, probeNow);
     }
     blockedByMtu =
-        probe.isFailing() && (blockedByMtu || isBlocked() || stateReportedByPeer() == State.BLOCKED);
+        probe.isFailing()
+            && (blockedByMtu || isBlocked() || stateReportedByPeer() == State.BLOCKED);
     return LinkHealth.newBuilder()
         .setMemberId(peer)
         .setState(state())
@@ -104,6 +105,8 @@ final class LinkTracker {
   }
 
   private State stateReportedByPeer() {
-    return report.map(theirs -> Connectivity.linkHealth(theirs, self).getState()).orElse(State.UNKNOWN);
+    return report
+        .map(theirs -> Connectivity.linkHealth(theirs, self).getState())
+        .orElse(State.UNKNOWN);
   }
 }

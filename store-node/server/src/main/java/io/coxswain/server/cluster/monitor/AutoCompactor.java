@@ -86,7 +86,8 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
     long now = clock.nanoTime();
     nextCheckNanos = now + current.intervalNanos();
     boolean mayCompact = member.isLeader().getAsBoolean() && !compacting;
-    OptionalLong due = current.pollRevisionToCompact(now, member.revision().getAsLong(), mayCompact);
+    OptionalLong due =
+        current.pollRevisionToCompact(now, member.revision().getAsLong(), mayCompact);
     if (due.isPresent()) {
       compact(due.getAsLong());
     }

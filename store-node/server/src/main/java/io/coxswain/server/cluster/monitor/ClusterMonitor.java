@@ -70,13 +70,13 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     record Begin() implements Event {}
 
     /// This member acts as the leader of `term`.
-    record Led(long term) implements Event {}
+    record LeadershipAcquired(long term) implements Event {}
 
     /// This member has lost leadership.
-    record Deposed() implements Event {}
+    record LeadershipEnded() implements Event {}
 
     /// A proposal of this member's attributes was applied, or failed.
-    record Announced(boolean applied) implements Event {}
+    record AttributesProposalDone(boolean applied) implements Event {}
 
     /// The linearizable read at startup succeeded, or failed.
     record Read(boolean confirmed) implements Event {}
@@ -127,12 +127,12 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   public void on(Event event) {
     switch (event) {
       case Event.Begin() -> roundAtNanos = clock.nanoTime();
-      case Event.Led(long term) -> {
+      case Event.LeadershipAcquired(long term) -> {
         actingTerm = term;
         runLeaderTasks();
       }
-      case Event.Deposed() -> actingTerm = 0;
-      case Event.Announced(boolean applied) -> {
+      case Event.LeadershipEnded() -> actingTerm = 0;
+      case Event.AttributesProposalDone(boolean applied) -> {
         publishesInFlight--;
         if (applied) {
           published.complete(null);
@@ -238,7 +238,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
                     .addKeyValue("reason", failure.getMessage())
                     .log("failed to publish this member's attributes to the cluster; retrying");
               }
-              mailbox.offerUrgent(new Event.Announced(failure == null));
+              mailbox.offerUrgent(new Event.AttributesProposalDone(failure == null));
             });
     LOG.debug("publishing this member's attributes to the cluster");
   }

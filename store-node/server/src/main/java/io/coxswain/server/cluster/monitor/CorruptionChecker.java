@@ -12,7 +12,7 @@ import io.coxswain.server.cluster.forward.PeerCalls;
 import io.coxswain.server.statemachine.contract.Hashes;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.RequestKind;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,9 +93,9 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
         .thenCompose(ours -> collectPeerHashes(ours, Duration.ofNanos(clock.nanoTime() - began)));
   }
 
-  private CompletableFuture<HashComparison> collectPeerHashes(HashAnswer ours, Duration took) {
+  private CompletableFuture<HashComparison> collectPeerHashes(KvHashResult ours, Duration took) {
     List<Long> members = member.facts().members().get();
-    Map<Long, HashAnswer> hashesByMember = new ConcurrentHashMap<>(Map.of(member.id(), ours));
+    Map<Long, KvHashResult> hashesByMember = new ConcurrentHashMap<>(Map.of(member.id(), ours));
     CompletableFuture<?>[] calls =
         members.stream()
             .filter(id -> id != member.id())

@@ -112,7 +112,8 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
     }
     RaftStatus status = probed.status().get();
     long intactVoters = status.conf().voters().stream().filter(probed.intact()::contains).count();
-    boolean dispensable = intactVoters >= Quorum.sizeFor(Math.max(1, status.conf().voters().size()));
+    boolean dispensable =
+        intactVoters >= Quorum.sizeFor(Math.max(1, status.conf().voters().size()));
     if (status.leader() == status.id()) {
       chooseSuccessor(status, probed.intact(), dispensable).ifPresent(member.transferTo()::accept);
     } else if (dispensable && status.leader() != MemberId.NONE) {

@@ -59,10 +59,10 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   /// The events of this lane.
   public sealed interface Event {
     /// Requests an early check after heavy writes.
-    record Look() implements Event {}
+    record CheckSpaceNow() implements Event {}
 
     /// A proposed alarm change was applied, or failed.
-    record Answered(AlarmAction action, boolean applied) implements Event {}
+    record AlarmProposalDone(AlarmAction action, boolean applied) implements Event {}
 
     /// Changes the settings.
     ///
@@ -162,7 +162,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   public void recordWritten(long bytes) {
     if (writtenBytes.addAndGet(bytes) > margin.bytes / 4
         && checkRequested.compareAndSet(false, true)
-        && !mailbox.offerUrgent(new Event.Look())) {
+        && !mailbox.offerUrgent(new Event.CheckSpaceNow())) {
       checkRequested.set(false);
     }
   }
@@ -170,8 +170,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Look() -> check();
-      case Event.Answered(AlarmAction action, boolean applied) -> {
+      case Event.CheckSpaceNow() -> check();
+      case Event.AlarmProposalDone(AlarmAction action, boolean applied) -> {
         alarm.onProposalDone();
         if (applied && action == AlarmAction.DEACTIVATE) {
           clearAlarmCause();
@@ -309,6 +309,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
 
   private void proposeAlarm(AlarmAction action) {
     alarm.propose(
-        action, (proposed, applied) -> mailbox.offerUrgent(new Event.Answered(proposed, applied)));
+        action,
+        (proposed, applied) -> mailbox.offerUrgent(new Event.AlarmProposalDone(proposed, applied)));
   }
 }

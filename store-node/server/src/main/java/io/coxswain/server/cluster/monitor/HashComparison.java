@@ -1,7 +1,7 @@
 package io.coxswain.server.cluster.monitor;
 
 import io.coxswain.raft.quorum.Quorum;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 ///
 /// @param memberCount the size of the cluster, including members that did not respond
 /// @param hashes the hashes, by member ID
-record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
+record HashComparison(int memberCount, Map<Long, KvHashResult> hashes) {
   /// The member ID in an alarm that concerns the whole cluster.
   static final long WHOLE_CLUSTER = 0;
 
@@ -44,10 +44,11 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
 
   /// Whether another member's comparable hash differs from that of the given member.
   boolean differsFromAnyPeer(long memberId) {
-    HashAnswer own = hashes.get(memberId);
+    KvHashResult own = hashes.get(memberId);
     return own != null
         && hashes.values().stream()
-            .anyMatch(other -> revisionRangeOf(other).equals(revisionRangeOf(own)) && other.hash() != own.hash());
+            .anyMatch(other ->
+                revisionRangeOf(other).equals(revisionRangeOf(own)) && other.hash() != own.hash());
   }
 
   /// Each member's hash, with IDs and hashes as etcdctl prints them.
@@ -86,7 +87,7 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> hashes) {
         : Set.of(WHOLE_CLUSTER);
   }
 
-  private static Scope revisionRangeOf(HashAnswer answer) {
+  private static Scope revisionRangeOf(KvHashResult answer) {
     return new Scope(answer.hashRevision(), answer.compactRevision());
   }
 

@@ -46,8 +46,8 @@ public final class LeadershipNotifier {
     leadingTerm = view.role() == RoleKind.LEADER ? view.term() : 0;
     if (actingTerm != 0 && actingTerm != leadingTerm) {
       actingTerm = 0;
-      lessor.offerUrgent(new Lessor.Event.Deposed());
-      monitor.offerUrgent(new ClusterMonitor.Event.Deposed());
+      lessor.offerUrgent(new Lessor.Event.LeadershipEnded());
+      monitor.offerUrgent(new ClusterMonitor.Event.LeadershipEnded());
     }
   }
 
@@ -55,17 +55,19 @@ public final class LeadershipNotifier {
   public synchronized void onApplied(AppliedMetadata applied) {
     if (leadingTerm != 0 && applied.term() == leadingTerm && actingTerm != leadingTerm) {
       actingTerm = leadingTerm;
-      monitor.offerUrgent(new ClusterMonitor.Event.Led(actingTerm));
+      monitor.offerUrgent(new ClusterMonitor.Event.LeadershipAcquired(actingTerm));
     }
     boolean primary = role.get().isPrimary();
     if (!primary && leasingTerm != 0) {
       leasingTerm = 0;
-      lessor.offerUrgent(new Lessor.Event.Deposed());
+      lessor.offerUrgent(new Lessor.Event.LeadershipEnded());
     } else if (primary && actingTerm > leasingTerm) {
       leasingTerm = actingTerm;
       lessor.offerUrgent(
-          new Lessor.Event.Led(
-              actingTerm, applied.timing().current().electionNanos(), terms.longestRecentTermNanos()));
+          new Lessor.Event.LeadershipAcquired(
+              actingTerm,
+              applied.timing().current().electionNanos(),
+              terms.longestRecentTermNanos()));
     }
   }
 }

@@ -27,7 +27,8 @@ final class GrpcStream implements OutgoingStream {
     this.channel =
         context
             .dialer()
-            .newChannel(address, () -> pinnedTo, context.eventLoopsFor(purpose), made -> socket = made);
+            .newChannel(
+                address, () -> pinnedTo, context.eventLoopsFor(purpose), made -> socket = made);
   }
 
   @Override

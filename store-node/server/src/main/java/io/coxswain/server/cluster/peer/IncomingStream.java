@@ -156,7 +156,9 @@ final class IncomingStream implements StreamObserver<Envelope> {
                     .setCallerProgress(service.peerProgress().progressOf(peer)))
             .build());
     if (purpose == Purpose.CONTROL) {
-      origin.address().ifPresent(address -> service.callerAddresses().onStreamOpened(peer, this, address));
+      origin
+          .address()
+          .ifPresent(address -> service.callerAddresses().onStreamOpened(peer, this, address));
     }
     service.onHandshake(route);
     return true;

@@ -248,7 +248,8 @@ final class Link {
       upgrade.onSuccess();
       replaceConnection(connection, next, route);
     } else {
-      upgrade.onFailure(Status.UNAVAILABLE.withDescription("another process responds at its address"));
+      upgrade.onFailure(
+          Status.UNAVAILABLE.withDescription("another process responds at its address"));
     }
   }
 

@@ -35,7 +35,8 @@ public interface MemberNetwork extends Network<Message>, HealthLinks, AutoClosea
 
   /// Asks the process at `address` what it has recorded about a member. This needs no link, so it
   /// works before the member list is known.
-  CompletableFuture<RecallReply> queryMemberRecord(URI address, RecallRequest request, Duration timeout);
+  CompletableFuture<RecallReply> queryMemberRecord(
+      URI address, RecallRequest request, Duration timeout);
 
   /// Runs `done` once, on any thread, after all messages that reached this host before the call
   /// have been delivered to the [PeerHandler].

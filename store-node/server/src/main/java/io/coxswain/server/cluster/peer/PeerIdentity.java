@@ -47,7 +47,8 @@ public record PeerIdentity(
     }
     long needed = FeatureLevel.numberOf(route.getFeatureLevel());
     return FeatureLevel.HIGHEST.number() < needed
-        ? Optional.of(Refusal.featureLevelUnsupported(memberId, FeatureLevel.HIGHEST.number(), needed))
+        ? Optional.of(
+            Refusal.featureLevelUnsupported(memberId, FeatureLevel.HIGHEST.number(), needed))
         : Optional.empty();
   }
 }

@@ -88,7 +88,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   @Override
   public void forward(ForwardRequest request, StreamObserver<ForwardReply> reply) {
     Optional<Status> refusal =
-        Checksums.isIntact(request) ? checkRoute(request.getRoute()) : Optional.of(Checksums.DAMAGED);
+        Checksums.isIntact(request)
+            ? checkRoute(request.getRoute())
+            : Optional.of(Checksums.DAMAGED);
     if (refusal.isPresent()) {
       reply.onError(refusal.get().asException());
     } else {

@@ -312,7 +312,9 @@ public final class PeerTransport implements MemberNetwork {
       return done;
     }
     var channel =
-        context.dialer().newChannel(peer.addresses.getFirst(), peer.control::pinnedAddress, loops.bulkLoop());
+        context
+            .dialer()
+            .newChannel(peer.addresses.getFirst(), peer.control::pinnedAddress, loops.bulkLoop());
     var job = new SnapshotSender.Job(channel, message, directory, done);
     if (!snapshotSender.offer(new SnapshotSender.Event.Send(job))) {
       channel.shutdownNow();
@@ -352,8 +354,8 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, Reception.Signs> drainPeerActivity() {
-    Map<Long, Reception.Signs> signs = new HashMap<>();
+  public Map<Long, Reception.PeerActivity> drainPeerActivity() {
+    Map<Long, Reception.PeerActivity> signs = new HashMap<>();
     peers.forEach((id, peer) -> signs.put(id, peer.meter.reception().drainActivity()));
     return signs;
   }

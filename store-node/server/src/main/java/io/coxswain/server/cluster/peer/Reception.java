@@ -23,7 +23,7 @@ public final class Reception {
   /// @param append whether any byte has arrived on the connection for entries
   /// @param appliedIndex the last applied index that the peer has reported, however long ago
   /// @param refusing whether the peer's port refused the last connection attempt
-  public record Signs(
+  public record PeerActivity(
       boolean control,
       boolean append,
       Optional<HealthReport> report,
@@ -47,8 +47,8 @@ public final class Reception {
     refusing = value;
   }
 
-  public Signs drainActivity() {
-    return new Signs(
+  public PeerActivity drainActivity() {
+    return new PeerActivity(
         control.getAndSet(false),
         append.getAndSet(false),
         Optional.ofNullable(report.getAndSet(null)),

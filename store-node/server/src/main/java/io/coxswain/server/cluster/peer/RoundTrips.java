@@ -36,7 +36,7 @@ final class RoundTrips {
   private final PeakLog losses = new PeakLog(Duration.ZERO, WINDOW);
 
   private final SlidingHistogram histogram;
-  private final FadingShare lost;
+  private final TwoWindowRatio lost;
   private double meanNanos;
   private double variationNanos;
   private boolean measured;
@@ -53,7 +53,7 @@ final class RoundTrips {
   RoundTrips(Clock clock) {
     histogram = new SlidingHistogram(clock, WINDOW.toNanos() / SLOTS, SLOTS + 1);
     warmAtNanos = clock.nanoTime();
-    lost = new FadingShare(WINDOW.toNanos(), warmAtNanos);
+    lost = new TwoWindowRatio(WINDOW.toNanos(), warmAtNanos);
   }
 
   /// Excludes echoes that arrive before this time from the percentiles.
@@ -159,7 +159,7 @@ final class RoundTrips {
   }
 
   /// The fraction of events that were hits, over the current and the previous window.
-  private static final class FadingShare {
+  private static final class TwoWindowRatio {
     private final long windowNanos;
     private long sinceNanos;
     private long hits;
@@ -167,7 +167,7 @@ final class RoundTrips {
     private long previousHits;
     private long previousAll;
 
-    FadingShare(long windowNanos, long nowNanos) {
+    TwoWindowRatio(long windowNanos, long nowNanos) {
       this.windowNanos = windowNanos;
       this.sinceNanos = nowNanos;
     }

@@ -30,15 +30,16 @@ final class SnapshotMetrics implements SnapshotObserver {
   }
 
   @Override
-  public void onTransferStarted(Way direction, long peer) {
+  public void onTransferStarted(TransferDirection direction, long peer) {
     inFlightCounter(direction, peer).incrementAndGet();
   }
 
   @Override
-  public void onTransferEnded(Way direction, long peer, boolean succeeded, long nanos) {
+  public void onTransferEnded(
+      TransferDirection direction, long peer, boolean succeeded, long nanos) {
     inFlightCounter(direction, peer).decrementAndGet();
     String name = MemberId.format(peer);
-    boolean sent = direction == Way.SENT;
+    boolean sent = direction == TransferDirection.SENT;
     if (!succeeded) {
       count(sent ? SNAPSHOTS_SENT_FAILED : SNAPSHOTS_RECEIVED_FAILED, name);
       count(sent ? PEER_SENT_FAILURES : PEER_RECEIVED_FAILURES, name);
@@ -58,8 +59,8 @@ final class SnapshotMetrics implements SnapshotObserver {
     fileSyncs.accept(nanos / 1e9);
   }
 
-  private AtomicLong inFlightCounter(Way direction, long peer) {
-    return (direction == Way.SENT ? sending : receiving)
+  private AtomicLong inFlightCounter(TransferDirection direction, long peer) {
+    return (direction == TransferDirection.SENT ? sending : receiving)
         .computeIfAbsent(peer, _ -> new AtomicLong());
   }
 

@@ -8,26 +8,27 @@ public interface SnapshotObserver {
   SnapshotObserver NONE =
       new SnapshotObserver() {
         @Override
-        public void onTransferStarted(Way direction, long peer) {}
+        public void onTransferStarted(TransferDirection direction, long peer) {}
 
         @Override
-        public void onTransferEnded(Way direction, long peer, boolean succeeded, long nanos) {}
+        public void onTransferEnded(
+            TransferDirection direction, long peer, boolean succeeded, long nanos) {}
 
         @Override
         public void onFileSynced(long nanos) {}
       };
 
   /// The direction of a transfer.
-  enum Way {
+  enum TransferDirection {
     SENT,
     RECEIVED
   }
 
-  void onTransferStarted(Way direction, long peer);
+  void onTransferStarted(TransferDirection direction, long peer);
 
   /// @param succeeded whether a received snapshot is complete and durable, or a sent one was accepted
   /// @param nanos the duration of the transfer
-  void onTransferEnded(Way direction, long peer, boolean succeeded, long nanos);
+  void onTransferEnded(TransferDirection direction, long peer, boolean succeeded, long nanos);
 
   /// A received file is durable.
   ///

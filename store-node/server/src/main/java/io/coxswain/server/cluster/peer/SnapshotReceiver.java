@@ -113,7 +113,9 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         cancelCurrent();
         try {
           reply.complete(
-              RetainedFilesReply.newBuilder().addAllFiles(staging.listRetainedFilesAfter(after)).build());
+              RetainedFilesReply.newBuilder()
+                  .addAllFiles(staging.listRetainedFilesAfter(after))
+                  .build());
         } catch (IOException unreadable) {
           reply.completeExceptionally(unreadable);
         }
@@ -142,7 +144,8 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
           observer.onReceived(session.from, chunk.getData().getData().size());
           session.reply.request(1);
         }
-        case TAIL -> completeTransfer(session, session.requireArrivingSnapshot().complete(chunk.getTail()));
+        case TAIL ->
+            completeTransfer(session, session.requireArrivingSnapshot().complete(chunk.getTail()));
         case PART_NOT_SET -> throw new IOException("a snapshot chunk is empty");
       }
     } catch (IOException failure) {
@@ -240,14 +243,18 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     private void recordStart(long peer) {
       from = peer;
       begunAtNanos = clock.nanoTime();
-      observer.snapshots().onTransferStarted(SnapshotObserver.Way.RECEIVED, peer);
+      observer.snapshots().onTransferStarted(SnapshotObserver.TransferDirection.RECEIVED, peer);
     }
 
     private void recordEnd(boolean succeeded) {
       if (from != MemberId.NONE) {
         observer
             .snapshots()
-            .onTransferEnded(SnapshotObserver.Way.RECEIVED, from, succeeded, clock.nanoTime() - begunAtNanos);
+            .onTransferEnded(
+                SnapshotObserver.TransferDirection.RECEIVED,
+                from,
+                succeeded,
+                clock.nanoTime() - begunAtNanos);
         from = MemberId.NONE;
       }
     }

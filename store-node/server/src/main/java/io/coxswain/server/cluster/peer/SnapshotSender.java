@@ -133,7 +133,9 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     }
     Transfer transfer = new Transfer(job);
     running = transfer;
-    observer.snapshots().onTransferStarted(SnapshotObserver.Way.SENT, job.message().to());
+    observer
+        .snapshots()
+        .onTransferStarted(SnapshotObserver.TransferDirection.SENT, job.message().to());
     runOrFail(transfer, transfer::begin);
   }
 
@@ -162,7 +164,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     observer
         .snapshots()
         .onTransferEnded(
-            SnapshotObserver.Way.SENT,
+            SnapshotObserver.TransferDirection.SENT,
             transfer.job.message().to(),
             status.isOk(),
             clock.nanoTime() - transfer.begunAtNanos);
@@ -199,7 +201,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     }
 
     private void requestRetainedFiles(String after) {
-      SingleAnswer<RetainedFilesReply> reply = new SingleAnswer<>();
+      UnaryResponse<RetainedFilesReply> reply = new UnaryResponse<>();
       PeerGrpc.newStub(job.channel)
           .retainedFiles(
               RetainedFilesRequest.newBuilder()

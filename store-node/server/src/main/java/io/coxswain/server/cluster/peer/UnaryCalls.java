@@ -28,11 +28,11 @@ final class UnaryCalls implements AutoCloseable {
   private final Dialer dialer;
   private final PeerLoops loops;
   private final LongFunction<Optional<InetAddress>> pinned;
-  private final Map<Long, Line> channelsByMember = new ConcurrentHashMap<>();
+  private final Map<Long, UnaryChannels> channelsByMember = new ConcurrentHashMap<>();
 
   /// The channels to one member. A dropped packet blocks its whole connection, so telemetry and
   /// padded probes, which send full-size packets, do not share one with lease renewals.
-  private record Line(
+  private record UnaryChannels(
       List<URI> addresses,
       ManagedChannel requests,
       ManagedChannel telemetry,
@@ -78,7 +78,7 @@ final class UnaryCalls implements AutoCloseable {
         channelsByMember.computeIfAbsent(
             id,
             _ ->
-                new Line(
+                new UnaryChannels(
                     addresses, dial(id, addresses), dial(id, addresses), dial(id, addresses))));
   }
 
@@ -87,7 +87,7 @@ final class UnaryCalls implements AutoCloseable {
   }
 
   CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout) {
-    Line peer = channelsByMember.get(to);
+    UnaryChannels peer = channelsByMember.get(to);
     if (peer == null) {
       return CompletableFuture.failedFuture(
           Status.UNAVAILABLE
@@ -125,13 +125,14 @@ final class UnaryCalls implements AutoCloseable {
   /// Makes the next call use a new connection. The old one may lead to a host that disappeared
   /// without closing it, or to an address from a stale DNS lookup.
   void redial(long to) {
-    Line peer = channelsByMember.get(to);
+    UnaryChannels peer = channelsByMember.get(to);
     if (peer != null) {
       peer.channels().forEach(ManagedChannel::enterIdle);
     }
   }
 
-  CompletableFuture<RecallReply> queryMemberRecord(URI address, RecallRequest request, Duration timeout) {
+  CompletableFuture<RecallReply> queryMemberRecord(
+      URI address, RecallRequest request, Duration timeout) {
     ManagedChannel channel = dialer.newChannel(address, Optional::empty, loops.bulkLoop());
     CompletableFuture<RecallReply> reply =
         invoke(channel, timeout, (stub, response) -> stub.recall(request, response));
@@ -142,7 +143,7 @@ final class UnaryCalls implements AutoCloseable {
       ManagedChannel channel,
       Duration timeout,
       BiConsumer<PeerGrpc.PeerStub, StreamObserver<T>> call) {
-    SingleAnswer<T> response = new SingleAnswer<>();
+    UnaryResponse<T> response = new UnaryResponse<>();
     call.accept(
         PeerGrpc.newStub(channel).withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
         response);

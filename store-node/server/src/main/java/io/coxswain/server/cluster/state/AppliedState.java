@@ -27,11 +27,11 @@ import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.lease.LeaseRecords;
 import io.coxswain.server.statemachine.watch.PastChanges;
 import io.coxswain.server.storage.mvcc.ChangeCursor;
-import io.coxswain.server.storage.mvcc.HashAnswer;
 import io.coxswain.server.storage.mvcc.HistoryExport;
+import io.coxswain.server.storage.mvcc.KvHashResult;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
 import io.coxswain.server.storage.mvcc.MvccStore;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
@@ -55,7 +55,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   private static final long EMPTY_DB_BYTES = 4 * 4096;
 
   private final StateStore.Opener opener;
-  private final ReplicatedState.Neighbours neighbours;
+  private final ReplicatedState.StateMachineDependencies neighbours;
   private final Timing configured;
   private final MemoryPlan memory;
   private final LongAdder ranges = new LongAdder();
@@ -71,7 +71,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   public AppliedState(
       StateStore.Opener opener,
       String directory,
-      ReplicatedState.Neighbours neighbours,
+      ReplicatedState.StateMachineDependencies neighbours,
       Timing configured,
       MemoryPlan memory) {
     this.memory = memory;
@@ -131,7 +131,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   @Override
-  public RangeAnswer range(RangeQuery query, ReadCost max) {
+  public KvRangeResult range(RangeQuery query, ReadCost max) {
     ranges.increment();
     return open.kv.range(query, max);
   }
@@ -182,9 +182,9 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.kv.changesFrom(revision);
   }
 
-  public HashAnswer hash(long revision) {
+  public KvHashResult hash(long revision) {
     WorkObserver.Timer timer = neighbours.work().timeHash();
-    HashAnswer result = open.kv.hash(revision);
+    KvHashResult result = open.kv.hash(revision);
     timer.stop(true);
     return result;
   }
@@ -331,11 +331,11 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     withStore(store -> store.checkpoint(directory));
   }
 
-  private interface Act {
+  private interface StateStoreAction {
     void run(StateStore store) throws IOException;
   }
 
-  private void withStore(Act action) throws IOException {
+  private void withStore(StateStoreAction action) throws IOException {
     var _ =
         this.<Open, IOException>withState(current -> {
           action.run(current.store);
@@ -343,14 +343,14 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
         });
   }
 
-  private interface Question<T, E extends Exception> {
+  private interface OpenStateFunction<T, E extends Exception> {
     T apply(Open open) throws E;
   }
 
   /// Runs a function on the current state. If a snapshot has just replaced and closed that state,
   /// retries on the new one.
   @SuppressWarnings("ReferenceEquality")
-  private <T, E extends Exception> T withState(Question<T, E> function) throws E {
+  private <T, E extends Exception> T withState(OpenStateFunction<T, E> function) throws E {
     while (true) {
       Open current = open;
       try {

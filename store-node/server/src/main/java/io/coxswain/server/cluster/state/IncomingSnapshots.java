@@ -63,7 +63,8 @@ public final class IncomingSnapshots {
     }
   }
 
-  private synchronized void moveIntoStateDirectory(String directory, long index) throws IOException {
+  private synchronized void moveIntoStateDirectory(String directory, long index)
+      throws IOException {
     if (!offers.contains(index) && stateDirectory.hasSnapshot(index)) {
       // The member started from that directory. An extra count protects it from deletion.
       offers.add(index);

@@ -5,7 +5,7 @@ import io.coxswain.server.base.disk.AtomicFile;
 import io.coxswain.server.base.disk.DataLayout;
 import io.coxswain.server.base.world.Disk;
 import io.coxswain.server.statemachine.apply.ApplyFailure;
-import io.coxswain.server.statemachine.apply.LargeEntries;
+import io.coxswain.server.statemachine.apply.LargeEntryObserver;
 import io.coxswain.server.statemachine.apply.StateMachine;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// crashes again, later starts log `APPLY_FAILED` just before they retry.
 ///
 /// The file only improves the diagnosis, so an I/O error on it never stops the member.
-public final class LargeEntryMarker implements LargeEntries {
+public final class LargeEntryMarker implements LargeEntryObserver {
   private static final Logger LOG = LoggerFactory.getLogger(LargeEntryMarker.class);
   private static final Pattern FORMAT = Pattern.compile("(\\d{1,18}) (\\d{1,18})( alone)?");
 

@@ -10,7 +10,7 @@ import io.coxswain.server.base.lane.Lane;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.statemachine.apply.AppliedMetadata;
 import io.coxswain.server.statemachine.contract.Hashes;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import io.coxswain.server.storage.mvcc.KvReads;
 import io.coxswain.server.storage.wal.LogCommand;
 import io.coxswain.server.storage.wal.LogSnapshot;
@@ -44,7 +44,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     record CompactFiles() implements Task {}
 
     /// Hashes the MVCC history up to a revision.
-    record Hash(long revision, CompletableFuture<HashAnswer> result) implements Task {}
+    record Hash(long revision, CompletableFuture<KvHashResult> result) implements Task {}
   }
 
   /// Limits the entries that stay in the Raft log although the flushed state covers them.
@@ -65,7 +65,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   /// Returns a [Hashes] that computes its hashes on this lane.
   public static Hashes asHashes(Mailbox<Task> flusher) {
     return revision -> {
-      CompletableFuture<HashAnswer> result = new CompletableFuture<>();
+      CompletableFuture<KvHashResult> result = new CompletableFuture<>();
       return flusher.offer(new Task.Hash(revision, result))
           ? result
           : CompletableFuture.failedFuture(new RequestFailed(WireError.TOO_MANY_REQUESTS));
@@ -77,7 +77,8 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     switch (task) {
       case Task.Flush(AppliedMetadata metadata) -> flush(metadata);
       case Task.CompactFiles() -> compactFiles();
-      case Task.Hash(long revision, CompletableFuture<HashAnswer> result) -> hash(revision, result);
+      case Task.Hash(long revision, CompletableFuture<KvHashResult> result) ->
+          hash(revision, result);
     }
   }
 
@@ -149,7 +150,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     }
   }
 
-  private void hash(long revision, CompletableFuture<HashAnswer> result) {
+  private void hash(long revision, CompletableFuture<KvHashResult> result) {
     try {
       result.complete(state.hash(revision));
     } catch (KvReads.RevisionCompacted compacted) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// member's writes.
 ///
 /// @param observer called on the thread that ran the operation
-public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness observer)
+public record TimedStateStores(StateStore.Opener stores, Clock clock, StateStoreObserver observer)
     implements StateStore.Opener {
 
   @Override
@@ -30,9 +30,11 @@ public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness ob
   /// @param commitNanos receives the duration of each batch commit
   /// @param copyNanos receives the duration of each checkpoint
   /// @param openViews the number of open views
-  public record Witness(LongConsumer commitNanos, LongConsumer copyNanos, AtomicLong openViews) {}
+  public record StateStoreObserver(
+      LongConsumer commitNanos, LongConsumer copyNanos, AtomicLong openViews) {}
 
-  private record Timed(StateStore store, Clock clock, Witness observer) implements StateStore {
+  private record Timed(StateStore store, Clock clock, StateStoreObserver observer)
+      implements StateStore {
     @Override
     public void write(Batch batch) throws IOException {
       long start = clock.nanoTime();

@@ -29,7 +29,7 @@ public final class DiskMeter {
   private final SettledPeaks stalls = new SettledPeaks(Duration.ofMillis(Fitness.STALL_MILLIS));
 
   /// Batches submitted to the WAL writer and not yet on disk. Guarded by its own monitor.
-  private final ArrayDeque<Handed> waiting = new ArrayDeque<>();
+  private final ArrayDeque<SubmittedWalBatch> waiting = new ArrayDeque<>();
 
   private long persistedNanos;
 
@@ -83,7 +83,7 @@ public final class DiskMeter {
   /// @param sequence the batch's sequence number, which increases with each batch
   public void onSubmitted(long sequence) {
     synchronized (waiting) {
-      waiting.addLast(new Handed(sequence, clock.nanoTime()));
+      waiting.addLast(new SubmittedWalBatch(sequence, clock.nanoTime()));
     }
   }
 
@@ -140,5 +140,5 @@ public final class DiskMeter {
     return syncs.samples() < SYNCS_MIN ? 0 : syncs.p50Nanos() / 1e6;
   }
 
-  private record Handed(long sequence, long atNanos) {}
+  private record SubmittedWalBatch(long sequence, long atNanos) {}
 }

@@ -22,10 +22,10 @@ public final class TimingFloor {
   /// @param pauses this member's process pauses
   /// @param contact its gaps in quorum contact as the leader; no samples if it never led
   /// @param quorumRoundTripNanos the round-trip time to its nearest quorum, or 0 if unknown
-  public record Seen(Figures pauses, Figures contact, long quorumRoundTripNanos) {}
+  public record MeasuredDelays(Figures pauses, Figures contact, long quorumRoundTripNanos) {}
 
   /// Returns an error message if the timeouts must not be proposed, and otherwise empty.
-  public static Optional<String> rejectionReason(Timing wanted, Seen measured) {
+  public static Optional<String> rejectionReason(Timing wanted, MeasuredDelays measured) {
     if (wanted.electionNanos() > ELECTION_NANOS_MAX) {
       return Optional.of(
           "election timeout %d ms refused, because etcd's limit is %d ms. Choose a shorter timeout."

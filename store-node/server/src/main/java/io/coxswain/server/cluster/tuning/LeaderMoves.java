@@ -95,7 +95,7 @@ final class LeaderMoves {
 
   private static Optional<Long> chooseHealthierVoter(
       RaftStatus status, ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
-    List<Fitness.Heir> candidates =
+    List<Fitness.TransferCandidate> candidates =
         status.progress().entrySet().stream()
             .filter(peer -> caughtUp.contains(peer.getKey()))
             .map(peer -> candidate(status, peer.getKey(), peer.getValue()))
@@ -113,8 +113,10 @@ final class LeaderMoves {
     return successor;
   }
 
-  private static Fitness.Heir candidate(RaftStatus status, long id, RaftStatus.PeerProgress peer) {
-    return new Fitness.Heir(id, Math.min(peer.match(), status.commit()) > status.persisted());
+  private static Fitness.TransferCandidate candidate(
+      RaftStatus status, long id, RaftStatus.PeerProgress peer) {
+    return new Fitness.TransferCandidate(
+        id, Math.min(peer.match(), status.commit()) > status.persisted());
   }
 
   private static Optional<Long> chooseVoterInBetterSite(

@@ -21,14 +21,14 @@ final class PeerTelemetry {
   /// the gaps between its responses.
   private static final long KEEP_NANOS = 30_000_000_000L;
 
-  private final Map<Long, Answer> responses = new HashMap<>();
+  private final Map<Long, TimedTelemetry> responses = new HashMap<>();
 
-  private record Answer(long requestedNanos, Telemetry telemetry) {}
+  private record TimedTelemetry(long requestedNanos, Telemetry telemetry) {}
 
   void add(long member, long requestedNanos, Telemetry telemetry) {
     responses.merge(
         member,
-        new Answer(requestedNanos, telemetry),
+        new TimedTelemetry(requestedNanos, telemetry),
         (one, other) -> other.requestedNanos - one.requestedNanos > 0 ? other : one);
   }
 

@@ -64,11 +64,12 @@ public final class Tuner implements Lane<Tuner.Event> {
   /// An event in the tuner's mailbox.
   public sealed interface Event {}
 
-  private record Described(RaftStatus status, long askedNanos) implements Event {}
+  private record RaftStatusReceived(RaftStatus status, long askedNanos) implements Event {}
 
-  private record Answered(long member, long askedNanos, Telemetry telemetry) implements Event {}
+  private record TelemetryReceived(long member, long askedNanos, Telemetry telemetry)
+      implements Event {}
 
-  private record Told(long from, Assessment assessment) implements Event {}
+  private record AssessmentReceived(long from, Assessment assessment) implements Event {}
 
   private record SetPolicy(TimingPolicy policy, CompletableFuture<Void> done) implements Event {}
 
@@ -115,7 +116,7 @@ public final class Tuner implements Lane<Tuner.Event> {
 
   /// Accepts a peer's assessment and returns this member's telemetry. Thread-safe.
   public Telemetry exchangeTelemetry(long from, Assessment theirs) {
-    own.offer(new Told(from, theirs));
+    own.offer(new AssessmentReceived(from, theirs));
     return telemetry;
   }
 
@@ -135,13 +136,15 @@ public final class Tuner implements Lane<Tuner.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Described(RaftStatus status, long requestedNanos) -> runRound(status, requestedNanos);
-      case Answered(long from, long requestedNanos, Telemetry theirs) -> {
+      case RaftStatusReceived(RaftStatus status, long requestedNanos) ->
+          runRound(status, requestedNanos);
+      case TelemetryReceived(long from, long requestedNanos, Telemetry theirs) -> {
         others.add(from, requestedNanos, theirs);
         publishAssessment(assessment, theirs.getPolicy());
       }
-      case Told(long from, Assessment theirs) ->
-          publishAssessment(from == member.view().get().leader() ? theirs : assessment, theirs.getPolicy());
+      case AssessmentReceived(long from, Assessment theirs) ->
+          publishAssessment(
+              from == member.view().get().leader() ? theirs : assessment, theirs.getPolicy());
       case SetPolicy(TimingPolicy policy, CompletableFuture<Void> done) -> {
         publishAssessment(
             assessment,
@@ -185,7 +188,8 @@ public final class Tuner implements Lane<Tuner.Event> {
   private void beginRound(long nowNanos) {
     if (!statusRequested) {
       CompletableFuture<RaftStatus> response = new CompletableFuture<>();
-      var _ = response.thenAccept(status -> own.offerUrgent(new Described(status, nowNanos)));
+      var _ =
+          response.thenAccept(status -> own.offerUrgent(new RaftStatusReceived(status, nowNanos)));
       statusRequested = member.consensus().offer(new ConsensusEvent.Describe(response));
     }
   }
@@ -275,7 +279,7 @@ public final class Tuner implements Lane<Tuner.Event> {
         member
             .peers()
             .exchangeTelemetry(peer, assessment)
-            .thenAccept(theirs -> own.offer(new Answered(peer, nowNanos, theirs)));
+            .thenAccept(theirs -> own.offer(new TelemetryReceived(peer, nowNanos, theirs)));
   }
 
   /// @param received a received policy, which replaces the current one if it is newer and valid

@@ -68,13 +68,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void describe(DescribeRequest request, StreamObserver<DescribeResponse> client) {
-    Answers.send(client, backend.raft().get().thenApply(description::buildResponse));
+    UnaryResponses.send(client, backend.raft().get().thenApply(description::buildResponse));
   }
 
   @Override
   public void describeAuth(
       DescribeAuthRequest request, StreamObserver<DescribeAuthResponse> client) {
-    Answers.send(
+    UnaryResponses.send(
         client,
         CompletableFuture.completedFuture(backend.auth().get()).thenApply(AuthDescription::of));
   }
@@ -82,12 +82,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void describeTimingHistory(
       DescribeTimingHistoryRequest request, StreamObserver<DescribeTimingHistoryResponse> client) {
-    Answers.send(client, CompletableFuture.completedFuture(backend.timings().history()));
+    UnaryResponses.send(client, CompletableFuture.completedFuture(backend.timings().history()));
   }
 
   @Override
   public void setTiming(SetTimingRequest request, StreamObserver<SetTimingResponse> client) {
-    Answers.send(client, backend.raft().get().thenCompose(status -> setTiming(request, status)));
+    UnaryResponses.send(
+        client, backend.raft().get().thenCompose(status -> setTiming(request, status)));
   }
 
   private CompletableFuture<SetTimingResponse> setTiming(
@@ -144,7 +145,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void setTimingPolicy(
       SetTimingPolicyRequest request, StreamObserver<SetTimingPolicyResponse> client) {
-    Answers.send(
+    UnaryResponses.send(
         client,
         requireLeader()
             .thenCompose(_ -> {
@@ -160,7 +161,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void changeMembership(
       ChangeMembershipRequest request, StreamObserver<ChangeMembershipResponse> client) {
-    Answers.send(
+    UnaryResponses.send(
         client,
         requireLeader()
             .thenCompose(_ ->
@@ -194,7 +195,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void transferLeadership(
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> client) {
-    Answers.send(
+    UnaryResponses.send(
         client,
         requireLeader()
             .thenCompose(status -> {
@@ -207,7 +208,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
               return backend.leadership().transferTo(target);
             })
             .thenApply(_ -> {
-              LeaderFeed.Lead leader = backend.leaders().latest();
+              LeaderFeed.PublishedLeader leader = backend.leaders().latest();
               return TransferLeadershipResponse.newBuilder()
                   .setLeaderId(leader.leaderId())
                   .setTerm(leader.term())
@@ -218,7 +219,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void configureSpace(
       ConfigureSpaceRequest request, StreamObserver<ConfigureSpaceResponse> client) {
-    Answers.send(
+    UnaryResponses.send(
         client,
         CompletableFuture.completedFuture(request)
             .thenApply(AdminService::parseRequest)
@@ -238,7 +239,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void raiseFeatureLevel(
       RaiseFeatureLevelRequest request, StreamObserver<RaiseFeatureLevelResponse> client) {
-    Answers.send(
+    UnaryResponses.send(
         client,
         CompletableFuture.completedFuture(request)
             .thenApply(AdminService::parseRequest)
@@ -262,27 +263,29 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void putTenant(PutTenantRequest request, StreamObserver<PutTenantResponse> client) {
-    Answers.send(client, backend.tenants().put(request));
+    UnaryResponses.send(client, backend.tenants().put(request));
   }
 
   @Override
   public void deleteTenant(
       DeleteTenantRequest request, StreamObserver<DeleteTenantResponse> client) {
-    Answers.send(client, backend.tenants().delete(request));
+    UnaryResponses.send(client, backend.tenants().delete(request));
   }
 
   @Override
   public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> client) {
-    Answers.send(client, backend.tenants().list(request));
+    UnaryResponses.send(client, backend.tenants().list(request));
   }
 
   @Override
   public void readCoordination(
       ReadCoordinationRequest request, StreamObserver<ReadCoordinationResponse> client) {
-    Answers.send(client, backend.coordination().read().thenCompose(this::toCoordinationResponse));
+    UnaryResponses.send(
+        client, backend.coordination().read().thenCompose(this::toCoordinationResponse));
   }
 
-  private CompletableFuture<ReadCoordinationResponse> toCoordinationResponse(CoordinationRecord record) {
+  private CompletableFuture<ReadCoordinationResponse> toCoordinationResponse(
+      CoordinationRecord record) {
     return backend
         .raft()
         .get()
@@ -297,7 +300,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void updateCoordination(
       UpdateCoordinationRequest request, StreamObserver<UpdateCoordinationResponse> client) {
-    Answers.sendIfValid(client, () -> backend.coordination().update(request));
+    UnaryResponses.sendIfValid(client, () -> backend.coordination().update(request));
   }
 
   @Override

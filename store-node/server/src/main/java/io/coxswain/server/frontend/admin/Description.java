@@ -158,7 +158,8 @@ final class Description {
                     .setMaxNanos(gaps.maxNanos()));
     status
         .progress()
-        .forEach((id, peer) -> timing.addAcknowledged(epochAcknowledgement(id, peer.timingEpoch())));
+        .forEach(
+            (id, peer) -> timing.addAcknowledged(epochAcknowledgement(id, peer.timingEpoch())));
     return timing
         .addAcknowledged(epochAcknowledgement(status.id(), status.timing().current().epoch()))
         .build();

@@ -32,7 +32,7 @@ public final class ImportService extends ImportGrpc.ImportImplBase {
               .asRuntimeException());
       return;
     }
-    Answers.sendIfValid(
+    UnaryResponses.sendIfValid(
         client,
         () ->
             proposals

@@ -12,7 +12,7 @@ final class LeaderNotices {
   private final ServerCallStreamObserver<WatchLeaderResponse> call;
   private final long memberId;
   private long newestTerm = -1;
-  private LeaderFeed.@Nullable Lead unsent;
+  private LeaderFeed.@Nullable PublishedLeader unsent;
 
   LeaderNotices(ServerCallStreamObserver<WatchLeaderResponse> call, long memberId) {
     this.call = call;
@@ -21,7 +21,7 @@ final class LeaderNotices {
     call.setOnReadyHandler(this::sendIfReady);
   }
 
-  synchronized void publish(LeaderFeed.Lead leader) {
+  synchronized void publish(LeaderFeed.PublishedLeader leader) {
     if (leader.term() < newestTerm || call.isCancelled()) {
       return;
     }
@@ -31,7 +31,7 @@ final class LeaderNotices {
   }
 
   private synchronized void sendIfReady() {
-    LeaderFeed.Lead leader = unsent;
+    LeaderFeed.PublishedLeader leader = unsent;
     if (leader == null || !call.isReady()) {
       return;
     }

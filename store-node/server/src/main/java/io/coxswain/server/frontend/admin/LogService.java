@@ -38,6 +38,6 @@ public final class LogService extends LogGrpc.LogImplBase {
     ServerCallStreamObserver<ReadLogResponse> call =
         (ServerCallStreamObserver<ReadLogResponse>) client;
     call.setOnCloseHandler(releasePermit);
-    Answers.send(call, response, releasePermit);
+    UnaryResponses.send(call, response, releasePermit);
   }
 }

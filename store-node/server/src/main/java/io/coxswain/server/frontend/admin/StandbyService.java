@@ -44,7 +44,7 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
 
   @Override
   public void describe(DescribeStandbyRequest request, StreamObserver<StandbyStatus> client) {
-    Answers.send(
+    UnaryResponses.send(
         client, currentStatus().thenApply(read -> read.toBuilder().setLimits(limits).build()));
   }
 
@@ -62,7 +62,7 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
 
   @Override
   public void change(StandbyChange request, StreamObserver<StandbyStatus> client) {
-    Answers.sendIfValid(
+    UnaryResponses.sendIfValid(
         client,
         () ->
             StandbyChanges.restrictToLevel(level.get(), StandbyChanges.prepareForProposal(request))

@@ -60,7 +60,9 @@ public record TenantAdmin(
 
   CompletableFuture<ListTenantsResponse> list(ListTenantsRequest request) {
     CompletableFuture<Void> current =
-        request.getSerializable() ? CompletableFuture.completedFuture(null) : reads.awaitReadIndex();
+        request.getSerializable()
+            ? CompletableFuture.completedFuture(null)
+            : reads.awaitReadIndex();
     return current.thenApply(
         _ -> ListTenantsResponse.newBuilder().addAllTenants(report.get()).build());
   }
@@ -90,7 +92,8 @@ public record TenantAdmin(
     }
   }
 
-  private static <T> CompletableFuture<T> failWithInvalidArgument(IllegalArgumentException invalid) {
+  private static <T> CompletableFuture<T> failWithInvalidArgument(
+      IllegalArgumentException invalid) {
     return CompletableFuture.failedFuture(
         Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asRuntimeException());
   }

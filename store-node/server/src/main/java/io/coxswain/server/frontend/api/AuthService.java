@@ -47,7 +47,7 @@ import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
 import io.coxswain.server.frontend.api.response.Headers;
 import io.coxswain.server.frontend.api.response.Replies;
-import io.coxswain.server.frontend.api.response.WholeAnswers;
+import io.coxswain.server.frontend.api.response.UnchunkedResponses;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.statemachine.auth.AuthReads;
 import io.coxswain.server.statemachine.auth.FailedLoginLog;
@@ -81,7 +81,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private final Proposals proposals;
   private final Headers headers;
   private final Replies replies;
-  private final WholeAnswers answers;
+  private final UnchunkedResponses answers;
 
   AuthService(
       ApiBackend backend,
@@ -89,8 +89,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       Writes writes,
       ScheduledWrites scheduled,
       Replies replies,
-      WholeAnswers answers,
-      ClientApi.Measuring measuring) {
+      UnchunkedResponses answers,
+      ClientApi.CallMetricsSettings measuring) {
     this.auth = backend.auth();
     this.access = access;
     this.passwords = backend.authentication().passwords();
@@ -134,7 +134,10 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         client,
         logins.logIn(currentCall(), request, scheduledProposals()),
         token ->
-            AuthenticateResponse.newBuilder().setHeader(headers.atCurrentRevision()).setToken(token).build());
+            AuthenticateResponse.newBuilder()
+                .setHeader(headers.atCurrentRevision())
+                .setToken(token)
+                .build());
   }
 
   /// Adds a user. A password hash in the request is ignored.

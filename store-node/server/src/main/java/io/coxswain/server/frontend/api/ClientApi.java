@@ -25,13 +25,13 @@ import io.coxswain.server.frontend.api.metrics.RequestTimes;
 import io.coxswain.server.frontend.api.metrics.StreamFailures;
 import io.coxswain.server.frontend.api.metrics.TimedBackend;
 import io.coxswain.server.frontend.api.redirect.Redirects;
-import io.coxswain.server.frontend.api.response.AnswerBudget;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
 import io.coxswain.server.frontend.api.response.Headers;
 import io.coxswain.server.frontend.api.response.Replies;
+import io.coxswain.server.frontend.api.response.ResponseBudget;
 import io.coxswain.server.frontend.api.response.ResponsePermit;
-import io.coxswain.server.frontend.api.response.TxnAnswers;
-import io.coxswain.server.frontend.api.response.WholeAnswers;
+import io.coxswain.server.frontend.api.response.TxnResponses;
+import io.coxswain.server.frontend.api.response.UnchunkedResponses;
 import io.coxswain.server.frontend.api.watch.WatchCall;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.statemachine.contract.MemberFacts;
@@ -55,7 +55,7 @@ public final class ClientApi {
   private final List<ServerServiceDefinition> services;
   private final List<ServerStreamTracer.Factory> tracers;
   private final ApiLimits limits;
-  private final AnswerBudget responseBudget;
+  private final ResponseBudget responseBudget;
   private final ScheduledWrites scheduled;
   private final Access access;
   private final AuthInterceptor callers;
@@ -68,7 +68,7 @@ public final class ClientApi {
   /// Metrics settings for client calls.
   ///
   /// @param timesEveryCall whether to record the duration of every call, by method
-  public record Measuring(Metrics metrics, Clock clock, boolean timesEveryCall) {}
+  public record CallMetricsSettings(Metrics metrics, Clock clock, boolean timesEveryCall) {}
 
   /// @param loops the event loops on which responses are built and sent
   /// @param randomness the source of lease IDs
@@ -79,7 +79,7 @@ public final class ClientApi {
       ApiLimits limits,
       CallerLoop loops,
       Randomness randomness,
-      Measuring measuring,
+      CallMetricsSettings measuring,
       boolean redirect) {
     this.limits = limits;
     Metrics metrics = measuring.metrics();
@@ -94,10 +94,10 @@ public final class ClientApi {
             limits.maxRequestBytes(),
             new RequestTimes(metrics, measuring.clock()),
             backend.facts()::role);
-    responseBudget = new AnswerBudget(backend.memory(), measuring.clock());
+    responseBudget = new ResponseBudget(backend.memory(), measuring.clock());
     Quota quota = new Quota(backend.facts(), backend.reads(), writes, backend.memory(), loops);
-    TxnAnswers txns =
-        new TxnAnswers(
+    TxnResponses txns =
+        new TxnResponses(
             backend.kv(), new Headers(backend.facts(), backend.kv()), responseBudget, loops);
     scheduled = new ScheduledWrites(backend, loops, metrics, measuring.clock());
     WritePipeline pipeline =
@@ -121,7 +121,7 @@ public final class ClientApi {
                     writes,
                     scheduled,
                     replies,
-                    new WholeAnswers(responseBudget, loops),
+                    new UnchunkedResponses(responseBudget, loops),
                     measuring),
                 grpcHealth.getHealthService())
             .map(BindableService::bindService)
@@ -195,7 +195,7 @@ public final class ClientApi {
   }
 
   /// The memory for responses, which services outside this class share.
-  public AnswerBudget responseBudget() {
+  public ResponseBudget responseBudget() {
     return responseBudget;
   }
 

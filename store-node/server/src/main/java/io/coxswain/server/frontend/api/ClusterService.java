@@ -115,7 +115,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   }
 
   private CompletableFuture<Result> changeMembership(Supplier<Change> change) {
-    return RequestFailed.catchRejection(() -> membership.change(change.get(), OptionalLong.empty()));
+    return RequestFailed.catchRejection(
+        () -> membership.change(change.get(), OptionalLong.empty()));
   }
 
   static List<Member> toWire(Membership.Snapshot snapshot) {

@@ -20,14 +20,14 @@ import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.backend.ApiBackend;
 import io.coxswain.server.frontend.api.metrics.RequestTimes;
-import io.coxswain.server.frontend.api.response.AnswerBudget;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
 import io.coxswain.server.frontend.api.response.Headers;
-import io.coxswain.server.frontend.api.response.RangeAnswers;
 import io.coxswain.server.frontend.api.response.RangeChunks;
+import io.coxswain.server.frontend.api.response.RangeResponses;
 import io.coxswain.server.frontend.api.response.Replies;
-import io.coxswain.server.frontend.api.response.TxnAnswers;
+import io.coxswain.server.frontend.api.response.ResponseBudget;
+import io.coxswain.server.frontend.api.response.TxnResponses;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.contract.Proposals.Applied;
@@ -52,9 +52,9 @@ final class KvService extends KVGrpc.KVImplBase {
   private final Headers headers;
   private final Replies replies;
   private final ApiLimits limits;
-  private final AnswerBudget responseBudget;
-  private final RangeAnswers ranges;
-  private final TxnAnswers txns;
+  private final ResponseBudget responseBudget;
+  private final RangeResponses ranges;
+  private final TxnResponses txns;
   private final RequestTimes times;
 
   /// @param responseBudget the memory budget for responses
@@ -63,10 +63,10 @@ final class KvService extends KVGrpc.KVImplBase {
       Access access,
       Writes writes,
       WritePipeline pipeline,
-      TxnAnswers txns,
+      TxnResponses txns,
       Replies replies,
       ApiLimits limits,
-      AnswerBudget responseBudget) {
+      ResponseBudget responseBudget) {
     this.facts = backend.facts();
     this.reads = backend.reads();
     this.kv = backend.kv();
@@ -78,7 +78,7 @@ final class KvService extends KVGrpc.KVImplBase {
     this.limits = limits;
     this.times = writes.requestTimes();
     this.responseBudget = responseBudget;
-    this.ranges = new RangeAnswers(backend.kv(), headers, responseBudget, replies.loops());
+    this.ranges = new RangeResponses(backend.kv(), headers, responseBudget, replies.loops());
     this.txns = txns;
   }
 
@@ -202,7 +202,8 @@ final class KvService extends KVGrpc.KVImplBase {
         times.timeRead(
             RequestTimes.READ_ONLY_TXN,
             readable,
-            () -> access.readAuthorized(caller, request, () -> txns.executeReadOnly(request, call))));
+            () ->
+                access.readAuthorized(caller, request, () -> txns.executeReadOnly(request, call))));
   }
 
   private CompletableFuture<Void> whenReadable(RangeRequest request) {

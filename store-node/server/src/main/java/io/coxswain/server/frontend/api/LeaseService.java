@@ -16,12 +16,12 @@ import io.coxswain.server.base.world.Randomness;
 import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.backend.ApiBackend;
-import io.coxswain.server.frontend.api.response.AnswerBudget;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
 import io.coxswain.server.frontend.api.response.Headers;
-import io.coxswain.server.frontend.api.response.LeaseAnswers;
+import io.coxswain.server.frontend.api.response.LeaseResponses;
 import io.coxswain.server.frontend.api.response.Replies;
+import io.coxswain.server.frontend.api.response.ResponseBudget;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.contract.Reads;
 import io.coxswain.server.statemachine.contract.RequestKind;
@@ -41,7 +41,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final WritePipeline pipeline;
   private final Headers headers;
   private final Replies replies;
-  private final LeaseAnswers responses;
+  private final LeaseResponses responses;
   private final Randomness randomness;
   private final RenewalPool renewalPool = new RenewalPool();
 
@@ -52,7 +52,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       WritePipeline pipeline,
       Replies replies,
       Randomness randomness,
-      AnswerBudget budget) {
+      ResponseBudget budget) {
     this.leases = backend.leases();
     this.reads = backend.reads();
     this.facts = backend.facts();
@@ -62,7 +62,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.randomness = randomness;
-    this.responses = new LeaseAnswers(leases, headers, budget, replies.loops());
+    this.responses = new LeaseResponses(leases, headers, budget, replies.loops());
   }
 
   @Override

@@ -109,7 +109,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             client,
             exports,
             found ->
-                found.toBuilder().setHeader(headers.atRevision(found.getHeader().getRevision())).build()));
+                found.toBuilder()
+                    .setHeader(headers.atRevision(found.getHeader().getRevision()))
+                    .build()));
   }
 
   @Override
@@ -160,7 +162,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     replies.reply(
         client,
         response,
-        level -> DowngradeResponse.newBuilder().setHeader(headers.atCurrentRevision()).setVersion(level).build());
+        level ->
+            DowngradeResponse.newBuilder()
+                .setHeader(headers.atCurrentRevision())
+                .setVersion(level)
+                .build());
   }
 
   /// Formats an alarm as etcd does, in the protobuf text format.

@@ -4,7 +4,7 @@ import io.coxswain.api.header.FreshHash;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.statemachine.contract.Hashes;
 import io.coxswain.server.statemachine.contract.MemberFacts;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -27,7 +27,7 @@ final class RememberedHashes implements Hashes, ServerInterceptor {
 
   private final Hashes computed;
   private final MemberFacts facts;
-  private final SequencedMap<Long, HashAnswer> byRevision = new LinkedHashMap<>();
+  private final SequencedMap<Long, KvHashResult> byRevision = new LinkedHashMap<>();
 
   RememberedHashes(Hashes computed, MemberFacts facts) {
     this.computed = computed;
@@ -43,14 +43,14 @@ final class RememberedHashes implements Hashes, ServerInterceptor {
   }
 
   @Override
-  public CompletableFuture<HashAnswer> hashKv(long revision) {
-    CompletableFuture<HashAnswer> fresh = computed.hashKv(revision);
+  public CompletableFuture<KvHashResult> hashKv(long revision) {
+    CompletableFuture<KvHashResult> fresh = computed.hashKv(revision);
     return FRESH.get() || facts.featureLevel().isBelow(FeatureLevel.TWO)
         ? fresh
         : fresh.thenApply(hash -> cacheOrLookUp(revision, hash));
   }
 
-  private synchronized HashAnswer cacheOrLookUp(long requested, HashAnswer fresh) {
+  private synchronized KvHashResult cacheOrLookUp(long requested, KvHashResult fresh) {
     if (fresh.compactRevision() < fresh.hashRevision()) {
       byRevision.putLast(fresh.hashRevision(), fresh);
       if (byRevision.size() > REMEMBERED_MAX) {
@@ -58,8 +58,8 @@ final class RememberedHashes implements Hashes, ServerInterceptor {
       }
       return fresh;
     }
-    HashAnswer known = byRevision.getOrDefault(requested, fresh);
-    return new HashAnswer(
+    KvHashResult known = byRevision.getOrDefault(requested, fresh);
+    return new KvHashResult(
         known.hash(), known.compactRevision(), known.hashRevision(), fresh.currentRevision());
   }
 }

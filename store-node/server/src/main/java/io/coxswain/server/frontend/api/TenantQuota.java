@@ -64,7 +64,8 @@ final class TenantQuota {
     // higher limit that the client has seen.
     return reads
         .awaitReadIndex()
-        .thenRunAsync(() -> recordAndEnforceLimits(exceededLimits(caller, request)), loops.current());
+        .thenRunAsync(
+            () -> recordAndEnforceLimits(exceededLimits(caller, request)), loops.current());
   }
 
   /// Counts the exceeded limits in the metrics, and rejects the write if one of them is enforced.
@@ -93,7 +94,8 @@ final class TenantQuota {
               space,
               () -> new TenantDemand(space, putsOf(txn).toList()));
       case LeaseGrantRequest _ ->
-          TenantExcess.ofLease(facts.tenants(), access.callerOf(caller).user(), facts::leaseCountOf);
+          TenantExcess.ofLease(
+              facts.tenants(), access.callerOf(caller).user(), facts::leaseCountOf);
       default -> List.of();
     };
   }
@@ -107,7 +109,8 @@ final class TenantQuota {
 
   /// Returns the limits that a transaction branch would exceed. Returns none if the branch has a
   /// nested transaction, which may delete enough keys to stay within them.
-  private static List<TenantExcess> limitsExceededByBranch(TenantSpace space, List<RequestOp> branch) {
+  private static List<TenantExcess> limitsExceededByBranch(
+      TenantSpace space, List<RequestOp> branch) {
     return branch.stream().anyMatch(RequestOp::hasRequestTxn)
         ? List.of()
         : new TenantDemand(space, branch).exceededLimits();

@@ -51,7 +51,8 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> client) {
     var call = (ServerCallStreamObserver<WatchResponse>) client;
     UnreadBytes unread = new UnreadBytes(call, memory, clock);
-    GrpcWatchOutlet outlet = new GrpcWatchOutlet(call, headers, unread, sharedEvents, callerAccount());
+    GrpcWatchOutlet outlet =
+        new GrpcWatchOutlet(call, headers, unread, sharedEvents, callerAccount());
     return new WatchConversation(watches, kv, access, keyBytesMax, outlet, call);
   }
 

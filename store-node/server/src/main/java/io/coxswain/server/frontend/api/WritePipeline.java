@@ -8,7 +8,7 @@ import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
 import io.coxswain.server.frontend.api.response.ResponsePermit;
-import io.coxswain.server.frontend.api.response.TxnAnswers;
+import io.coxswain.server.frontend.api.response.TxnResponses;
 import io.coxswain.server.statemachine.auth.AccessRules;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.Proposals.Applied;
@@ -30,12 +30,17 @@ final class WritePipeline {
   private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
   private final List<Function<Write, CompletableFuture<Void>>> steps =
-      List.of(this::validate, this::authorize, this::checkTenants, this::checkQuota, this::reserveResponseMemory);
+      List.of(
+          this::validate,
+          this::authorize,
+          this::checkTenants,
+          this::checkQuota,
+          this::reserveResponseMemory);
 
   private final Access access;
   private final Quota quota;
   private final TenantQuota tenants;
-  private final TxnAnswers responses;
+  private final TxnResponses responses;
   private final Writes writes;
   private final ScheduledWrites scheduled;
 
@@ -43,7 +48,7 @@ final class WritePipeline {
       Access access,
       Quota quota,
       TenantQuota tenants,
-      TxnAnswers responses,
+      TxnResponses responses,
       Writes writes,
       ScheduledWrites scheduled) {
     this.access = access;
@@ -111,7 +116,7 @@ final class WritePipeline {
 
   private CompletableFuture<Void> reserveResponseMemory(Write write) {
     long bytes = write.responseBytes.applyAsLong(write.authorizationNanos);
-    return TxnAnswers.needsPermit(bytes)
+    return TxnResponses.needsPermit(bytes)
         ? responses.reserveMemory(bytes, write.call).thenAccept(permit -> write.permit = permit)
         : PASSED;
   }

@@ -50,14 +50,16 @@ final class Writes {
 
   /// Like [#propose], for the request of the current call. A redirect can withdraw the request.
   CompletableFuture<Applied> proposeForCurrentCall(RequestKind kind, MessageLite request) {
-    return propose(CallerIdentity.current(), kind, request, ChunkedResponses.current().writeClaim());
+    return propose(
+        CallerIdentity.current(), kind, request, ChunkedResponses.current().writeClaim());
   }
 
   private CompletableFuture<Applied> propose(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     return RequestFailed.catchRejection(() -> {
       RequestChecks.checkSize(request, maxRequestBytes);
-      return access.runIfAuthorized(caller, request, () -> proposeTimed(caller, kind, request, claim));
+      return access.runIfAuthorized(
+          caller, request, () -> proposeTimed(caller, kind, request, claim));
     });
   }
 

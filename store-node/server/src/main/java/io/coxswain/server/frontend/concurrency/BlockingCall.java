@@ -3,11 +3,11 @@ package io.coxswain.server.frontend.concurrency;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.base.fault.RequestFailed;
-import io.coxswain.server.frontend.api.response.AnswerBudget;
 import io.coxswain.server.frontend.api.response.ChunkSink;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
-import io.coxswain.server.frontend.api.response.TxnAnswers;
+import io.coxswain.server.frontend.api.response.ResponseBudget;
+import io.coxswain.server.frontend.api.response.TxnResponses;
 import io.coxswain.server.limits.memory.FairPool;
 import io.coxswain.server.statemachine.contract.Faults;
 import io.grpc.Context;
@@ -34,7 +34,7 @@ final class BlockingCall<R extends MessageLite> {
   private final ChunkedCall<?, ?> stream = ChunkedResponses.current();
   private final FairPool.Reservation reservation;
   private final long baseBytes;
-  private final AnswerBudget responseBudget;
+  private final ResponseBudget responseBudget;
 
   // Guarded by this.
   private @Nullable Thread thread;
@@ -42,14 +42,14 @@ final class BlockingCall<R extends MessageLite> {
 
   /// The memory reserved for a response that the client has not read. The reservation can outlive
   /// the call's thread.
-  private volatile @Nullable CompletableFuture<AnswerBudget.Grant> unread;
+  private volatile @Nullable CompletableFuture<ResponseBudget.Grant> unread;
 
   /// Wraps the current call. Construct it in the gRPC handler, because it reads the call's context.
   BlockingCall(
       ServerCallStreamObserver<R> client,
       FairPool pool,
       long baseBytes,
-      AnswerBudget responseBudget) {
+      ResponseBudget responseBudget) {
     this.client = client;
     this.baseBytes = baseBytes;
     this.responseBudget = responseBudget;
@@ -99,7 +99,7 @@ final class BlockingCall<R extends MessageLite> {
 
   /// Sends the only response of a unary call.
   void respond(R response) throws InterruptedException {
-    if (TxnAnswers.needsPermit(response.getSerializedSize())) {
+    if (TxnResponses.needsPermit(response.getSerializedSize())) {
       setRetainedBytes(response.getSerializedSize());
     }
     send(response);
@@ -110,7 +110,7 @@ final class BlockingCall<R extends MessageLite> {
   /// @param source the stored data that the responses were made from, which stays in memory meanwhile
   void sendAll(List<R> responses, List<? extends MessageLite> source) throws InterruptedException {
     long bytes = source.stream().mapToLong(each -> RESPONSE_BYTES + each.getSerializedSize()).sum();
-    setRetainedBytes(TxnAnswers.needsPermit(bytes) ? bytes : 0);
+    setRetainedBytes(TxnResponses.needsPermit(bytes) ? bytes : 0);
     for (R response : responses) {
       send(response);
       ready.drainPermits();
@@ -124,8 +124,8 @@ final class BlockingCall<R extends MessageLite> {
 
   private void send(R response) throws InterruptedException {
     int bytes = response.getSerializedSize();
-    if (TxnAnswers.needsPermit(bytes)) {
-      CompletableFuture<AnswerBudget.Grant> grant =
+    if (TxnResponses.needsPermit(bytes)) {
+      CompletableFuture<ResponseBudget.Grant> grant =
           responseBudget
               .queueFor(bytes)
               .reserve(stream.origin().holder(), bytes, false, stream::reset);
@@ -140,10 +140,10 @@ final class BlockingCall<R extends MessageLite> {
   }
 
   private void releaseResponseMemory() {
-    CompletableFuture<AnswerBudget.Grant> grant = unread;
+    CompletableFuture<ResponseBudget.Grant> grant = unread;
     unread = null;
     if (grant != null) {
-      var _ = grant.thenAccept(AnswerBudget.Grant::release);
+      var _ = grant.thenAccept(ResponseBudget.Grant::release);
     }
   }
 

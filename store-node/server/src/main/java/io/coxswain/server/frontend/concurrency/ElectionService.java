@@ -19,7 +19,7 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.frontend.concurrency.Contest.Contender;
+import io.coxswain.server.frontend.concurrency.ContenderQueue.Contender;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -43,7 +43,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         request.getName(),
         client,
         (services, call) -> {
-          Contest queue = new Contest(services, request.getName());
+          ContenderQueue queue = new ContenderQueue(services, request.getName());
           queue.join(
               request.getLease(),
               request.getValue(),
@@ -99,7 +99,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
             .kv()
             .txn(
                 TxnRequest.newBuilder()
-                    .addCompare(Contest.compareCreateRevision(key, created))
+                    .addCompare(ContenderQueue.compareCreateRevision(key, created))
                     .addSuccess(
                         RequestOp.newBuilder()
                             .setRequestPut(
@@ -119,7 +119,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.serveShortCall(
         client,
         (services, call) -> {
-          RangeResponse found = new Contest(services, request.getName()).readOwner();
+          RangeResponse found = new ContenderQueue(services, request.getName()).readOwner();
           if (found.getKvsCount() == 0) {
             throw unknownError("election: no leader");
           }
@@ -133,7 +133,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         client,
         (services, call) -> {
           LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
-          Contest queue = new Contest(services, leader.getName());
+          ContenderQueue queue = new ContenderQueue(services, leader.getName());
           call.respond(
               ResignResponse.newBuilder()
                   .setHeader(queue.leave(leader.getKey(), leader.getRev()))
@@ -148,7 +148,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         request.getName(),
         client,
         (services, call) -> {
-          Contest queue = new Contest(services, request.getName());
+          ContenderQueue queue = new ContenderQueue(services, request.getName());
           while (true) {
             Optional<Observed> observed = sendLeader(queue, call);
             while (observed.isPresent()) {
@@ -163,7 +163,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private record Observed(ByteString key, ResponseHeader header) {}
 
   /// Sends the current leader. If there is none, waits for a candidate and returns empty.
-  private static Optional<Observed> sendLeader(Contest queue, BlockingCall<LeaderResponse> call)
+  private static Optional<Observed> sendLeader(
+      ContenderQueue queue, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
     RangeResponse found = queue.readOwner();
     if (found.getKvsCount() == 0) {
@@ -176,7 +177,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   /// Waits for the leader's next values and sends them. Returns empty if the leader has to be read again.
   private static Optional<Observed> sendChanges(
-      Contest queue, Observed last, BlockingCall<LeaderResponse> call)
+      ContenderQueue queue, Observed last, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
     List<Event> events =
         queue.awaitChanges(Optional.of(last.key()), last.header().getRevision() + 1);

@@ -9,7 +9,7 @@ import io.coxswain.api.lock.LockRequest;
 import io.coxswain.api.lock.LockResponse;
 import io.coxswain.api.lock.UnlockRequest;
 import io.coxswain.api.lock.UnlockResponse;
-import io.coxswain.server.frontend.concurrency.Contest.Contender;
+import io.coxswain.server.frontend.concurrency.ContenderQueue.Contender;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
@@ -30,7 +30,7 @@ public final class LockService extends LockGrpc.LockImplBase {
         request.getName(),
         client,
         (services, call) -> {
-          Contest queue = new Contest(services, request.getName());
+          ContenderQueue queue = new ContenderQueue(services, request.getName());
           queue.join(
               request.getLease(),
               ByteString.EMPTY,
@@ -38,7 +38,8 @@ public final class LockService extends LockGrpc.LockImplBase {
         });
   }
 
-  private static LockResponse awaitLock(OwnServices services, Contest queue, Contender contender)
+  private static LockResponse awaitLock(
+      OwnServices services, ContenderQueue queue, Contender contender)
       throws InterruptedException, StatusException {
     if (contender.first()) {
       return LockResponse.newBuilder()

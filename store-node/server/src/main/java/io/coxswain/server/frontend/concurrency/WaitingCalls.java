@@ -3,8 +3,8 @@ package io.coxswain.server.frontend.concurrency;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
-import io.coxswain.server.frontend.api.response.AnswerBudget;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
+import io.coxswain.server.frontend.api.response.ResponseBudget;
 import io.coxswain.server.limits.memory.FairPool;
 import io.grpc.Channel;
 import io.grpc.StatusException;
@@ -22,7 +22,7 @@ public record WaitingCalls(
     Executor threads,
     FairPool shortCalls,
     FairPool waitingCalls,
-    AnswerBudget responseBudget) {
+    ResponseBudget responseBudget) {
   /// The memory of a parked virtual thread and of both ends of its inner watch.
   private static final long CALL_BYTES = 16 << 10;
 
@@ -53,7 +53,8 @@ public record WaitingCalls(
     new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, responseBudget)
         .start(
             threads,
-            new OwnServices(services, CallerIdentity.current(), ChunkedResponses.current().writeClaim()),
+            new OwnServices(
+                services, CallerIdentity.current(), ChunkedResponses.current().writeClaim()),
             work);
   }
 }

@@ -5,7 +5,7 @@
 /// The services call the member's own gRPC services with the caller's identity, so the caller's permissions apply. Each call has its own thread,
 /// which may block. `BlockingCall` accounts for the call's memory and applies flow control to its responses.
 ///
-/// Start reading at `Contest`.
+/// Start reading at `ContenderQueue`.
 @NullMarked
 package io.coxswain.server.frontend.concurrency;
 

@@ -112,7 +112,8 @@ public final class ClientGateway {
             toServices, waiting, open.streamPool(), open.waitingCallPool(), api.responseBudget());
     Stream.of(new LockService(calls), new ElectionService(calls))
         .map(service ->
-            ServerInterceptors.intercept(api.withAuthorization(service.bindService()), api.redirects()))
+            ServerInterceptors.intercept(
+                api.withAuthorization(service.bindService()), api.redirects()))
         .map(service -> ChunkedResponses.wrap(service, _ -> {}))
         .forEach(services::add);
     inProcess =
@@ -125,7 +126,8 @@ public final class ClientGateway {
           api.tick();
           inbound.tick();
           health.tick();
-          api.redirects().tick(() -> inbound.connections().openConnections().forEach(ConnectionDrain::start));
+          api.redirects()
+              .tick(() -> inbound.connections().openConnections().forEach(ConnectionDrain::start));
         };
     ticks =
         loops
@@ -175,7 +177,8 @@ public final class ClientGateway {
           metrics.registerCallback(LimitMetric.CLIENT_POOL_REJECTED, pool::rejectionCount, name);
         });
     metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS, inbound.connections()::openCount);
-    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::maxConnections);
+    metrics.registerCallback(
+        LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::maxConnections);
   }
 
   /// Returns a channel that never goes idle, so that it opens every call on the calling thread,
@@ -193,7 +196,9 @@ public final class ClientGateway {
   /// @throws IOException if the address cannot be bound
   public ClientPort open(SocketAddress address, PortSecurity security) throws IOException {
     return open(
-        address, true, PortNegotiator.forAllProtocols(clientRouter, security, clientStreamingPaths()));
+        address,
+        true,
+        PortNegotiator.forAllProtocols(clientRouter, security, clientStreamingPaths()));
   }
 
   /// Opens a gRPC-only port, which is used for client URLs when `--listen-client-http-urls` is set.

@@ -121,7 +121,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     Outlet outlet = stream == null ? null : stream.getProperty(outlets);
     if (stream != null && outlet != null) {
       int frameBytes = data.readableBytes() + padding;
-      if (!outlet.tryReserveForFrame(data.readableBytes(), flow.unconsumedBytes(stream) - frameBytes)) {
+      if (!outlet.tryReserveForFrame(
+          data.readableBytes(), flow.unconsumedBytes(stream) - frameBytes)) {
         rejectStream(context, streamId);
         return frameBytes;
       }
@@ -249,7 +250,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
 
     @Override
-    public void send(ByteString chunk, Sent sent) {
+    public void send(ByteString chunk, ChunkWriteListener sent) {
       ByteBuffer[] parts = chunk.asReadOnlyByteBufferList().toArray(ByteBuffer[]::new);
       ByteBuf data = Unpooled.wrappedBuffer(parts.length, parts); // Does not copy.
       var _ =

@@ -61,7 +61,9 @@ final class ParsedRequests implements ServerInterceptor {
   private static long estimateObjectBytes(Object value) {
     return switch (value) {
       case Message message ->
-          OBJECT_BYTES + estimateUnknownFieldBytes(message.getUnknownFields()) + estimateFieldBytes(message);
+          OBJECT_BYTES
+              + estimateUnknownFieldBytes(message.getUnknownFields())
+              + estimateFieldBytes(message);
       case UnknownFieldSet group -> UNKNOWN_FIELD_BYTES + estimateUnknownFieldBytes(group);
       case List<?> repeated -> sumObjectBytes(repeated);
       default -> OBJECT_BYTES;
@@ -74,7 +76,9 @@ final class ParsedRequests implements ServerInterceptor {
     return switch (message) {
       case PutRequest _, RangeRequest _, DeleteRangeRequest _, Compare _ -> 0;
       case TxnRequest txn ->
-          sumObjectBytes(txn.getCompareList()) + sumObjectBytes(txn.getSuccessList()) + sumObjectBytes(txn.getFailureList());
+          sumObjectBytes(txn.getCompareList())
+              + sumObjectBytes(txn.getSuccessList())
+              + sumObjectBytes(txn.getFailureList());
       case RequestOp op when op.hasRequestPut() -> estimateObjectBytes(op.getRequestPut());
       case RequestOp op when op.hasRequestRange() -> estimateObjectBytes(op.getRequestRange());
       default -> sumObjectBytes(message.getAllFields().values());

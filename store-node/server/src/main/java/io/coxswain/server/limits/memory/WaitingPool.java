@@ -183,7 +183,8 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
   /// are very slow but never stall.
   public List<T> evictionCandidatesFor(T starved) {
     long level = Math.max(holdings.heldBy(starved.holder) + starved.bytes, limits.share);
-    return entriesOlderThan(limits.starvedNanos, holdings.itemsOfLargestHolderAbove(level).stream()).toList();
+    return entriesOlderThan(limits.starvedNanos, holdings.itemsOfLargestHolderAbove(level).stream())
+        .toList();
   }
 
   private Stream<T> entriesOlderThan(long nanos, Stream<T> entries) {

@@ -19,7 +19,7 @@
 /// | Large incoming requests | `InboundBudget` | 1/2 of `REQUESTS` | `WaitingPool` |
 /// | Small incoming requests | `InboundBudget` | The rest of `REQUESTS` | Rejects stalled requests, then the largest holder's |
 /// | Requests of open calls | `InboundBudget` | 3/2 of `REQUESTS` | `FairPool` |
-/// | Small responses; large responses | `AnswerBudget` | 1/2 of `ANSWERS` each | `WaitingPool` |
+/// | Small responses; large responses | `ResponseBudget` | 1/2 of `ANSWERS` each | `WaitingPool` |
 /// | Watch commands | `WatchLane` | 1/3 of `REQUESTS` | `FairPool` |
 /// | Watchers | `WatcherTable` | 1/2 of `WATCHES` | `FairPool` |
 /// | Unread watch events | `SendBudget` | The rest of `WATCHES` | Streams wait, and stalled ones are reset |

@@ -14,7 +14,8 @@ public record TenantExcess(Tenant tenant, TenantResource resource) {
       Tenants tenants, String user, ToLongFunction<Tenant> leases) {
     return tenants
         .ofUser(user)
-        .filter(tenant -> TenantResource.LEASES.exceedsLimit(tenant, leases.applyAsLong(tenant) + 1))
+        .filter(
+            tenant -> TenantResource.LEASES.exceedsLimit(tenant, leases.applyAsLong(tenant) + 1))
         .map(tenant -> List.of(new TenantExcess(tenant, TenantResource.LEASES)))
         .orElse(List.of());
   }

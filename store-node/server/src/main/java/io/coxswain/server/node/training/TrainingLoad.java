@@ -69,30 +69,38 @@ public final class TrainingLoad {
     watchAll(channels.getLast());
     long failed = 0;
     failed +=
-        new Burst<PutResponse>(16_000, 64, (n, end) -> stubFor(stubs, n).put(putRequest(n), end)).run();
-    failed += new Burst<PutResponse>(300, 1, (n, end) -> stubFor(stubs, n).put(putRequest(n), end)).run();
+        new Burst<PutResponse>(16_000, 64, (n, end) -> stubFor(stubs, n).put(putRequest(n), end))
+            .run();
     failed +=
-        new Burst<TxnResponse>(10_000, 64, (n, end) -> stubFor(stubs, n).txn(createOrReadTxn(n), end))
+        new Burst<PutResponse>(300, 1, (n, end) -> stubFor(stubs, n).put(putRequest(n), end)).run();
+    failed +=
+        new Burst<TxnResponse>(
+                10_000, 64, (n, end) -> stubFor(stubs, n).txn(createOrReadTxn(n), end))
             .run();
     failed +=
         new Burst<RangeResponse>(
                 16_000, 64, (n, end) -> stubFor(stubs, n).range(getRequest(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(300, 1, (n, end) -> stubFor(stubs, n).range(getRequest(n, false), end))
+        new Burst<RangeResponse>(
+                300, 1, (n, end) -> stubFor(stubs, n).range(getRequest(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(8_000, 64, (n, end) -> stubFor(stubs, n).range(getRequest(n, true), end))
+        new Burst<RangeResponse>(
+                8_000, 64, (n, end) -> stubFor(stubs, n).range(getRequest(n, true), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(2_000, 16, (n, end) -> stubFor(stubs, n).range(listRequest(n), end))
+        new Burst<RangeResponse>(
+                2_000, 16, (n, end) -> stubFor(stubs, n).range(listRequest(n), end))
             .run();
     failed +=
         new Burst<DeleteRangeResponse>(
                 2_000, 64, (n, end) -> stubFor(stubs, n).deleteRange(deleteRequest(n), end))
             .run();
     failed +=
-        new Burst<LeaseGrantResponse>(500, 16, (_, end) -> leases.leaseGrant(leaseGrantRequest(), end)).run();
+        new Burst<LeaseGrantResponse>(
+                500, 16, (_, end) -> leases.leaseGrant(leaseGrantRequest(), end))
+            .run();
     for (int i = 0; i < SNAPSHOTS; i++) {
       MaintenanceGrpc.newBlockingStub(channels.getFirst())
           .snapshot(SnapshotRequest.getDefaultInstance())

@@ -68,7 +68,8 @@ final class IdleGate {
   /// Whether the time since the last call was idle enough to start a scratch cluster.
   boolean mayStart(long nowNanos) {
     Sample before = last;
-    return currentVerdict(nowNanos) == Verdict.RUN && last.idleCoresSince(before) >= IDLE_CORES_TO_START;
+    return currentVerdict(nowNanos) == Verdict.RUN
+        && last.idleCoresSince(before) >= IDLE_CORES_TO_START;
   }
 
   /// Decides whether the warm-up runs, pauses or stops. It is cheap enough to call before every
@@ -84,7 +85,10 @@ final class IdleGate {
 
   private Sample sampleLoad(long nowNanos) {
     return new Sample(
-        nowNanos, load.requestCount(), load.idleNanos(), budgetCores > 0 ? load.throttledPeriods() : 0);
+        nowNanos,
+        load.requestCount(),
+        load.idleNanos(),
+        budgetCores > 0 ? load.throttledPeriods() : 0);
   }
 
   private Verdict evaluateLoad(Sample before, Sample now) {

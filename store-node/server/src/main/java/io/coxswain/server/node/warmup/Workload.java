@@ -131,7 +131,8 @@ final class Workload {
   private void findLeader() throws IOException, InterruptedException {
     for (int member = 0; member < ids.length; member++) {
       Optional<StatusResponse> status =
-          sendAndAwait(member, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+          sendAndAwait(
+              member, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
       if (status.isPresent()) {
         ids[member] = status.get().getHeader().getMemberId();
         leader = status.get().getLeader() == ids[member] ? member : leader;
@@ -146,8 +147,12 @@ final class Workload {
     }
     switch (n % 20) {
       case 0, 5, 10 -> readAndUpdateKey(member, n - 1);
-      case 6 -> sendAndAwait(member, KVGrpc.getRangeMethod(), getRequest(n).setSerializable(true).build());
-      case 11 -> sendAndAwait(member, KVGrpc.getRangeMethod(), getRequest(n).setRangeEnd(END).setLimit(5).build());
+      case 6 ->
+          sendAndAwait(
+              member, KVGrpc.getRangeMethod(), getRequest(n).setSerializable(true).build());
+      case 11 ->
+          sendAndAwait(
+              member, KVGrpc.getRangeMethod(), getRequest(n).setRangeEnd(END).setLimit(5).build());
       case 15 ->
           sendAndAwait(
               member,

@@ -63,7 +63,7 @@ public final class ApplyMetrics implements ApplyObserver {
   @Override
   public void onApplied(List<Entry> group, List<Outcome> outcomes, long nanos) {
     for (Outcome outcome : outcomes) {
-      if (outcome instanceof Outcome.Answered answered) {
+      if (outcome instanceof Outcome.RequestApplied answered) {
         count(answered.result().response());
       }
     }

@@ -1,18 +1,18 @@
 package io.coxswain.server.statemachine.apply;
 
-import io.coxswain.server.statemachine.txn.AnswerSpace;
+import io.coxswain.server.statemachine.txn.TxnResponseBudget;
 
 /// The clients that wait for this member to apply their requests.
 ///
 /// @param waiting identifies the requests that a client waits for
 /// @param responseBytesMax the size limit of one response
-public record Callers(Waiting waiting, long responseBytesMax) {
+public record Callers(AwaitedRequests waiting, long responseBytesMax) {
   /// Treats every request as awaited, and does not limit the response size.
   public static final Callers ALL = new Callers((_, _) -> true, Long.MAX_VALUE);
 
   /// The pending requests of this member's clients, identified by proposing member and request ID.
   @FunctionalInterface
-  public interface Waiting {
+  public interface AwaitedRequests {
     /// Whether a client of this member waits for the request.
     boolean isWaiting(long proposer, long requestId);
 
@@ -21,9 +21,9 @@ public record Callers(Waiting waiting, long responseBytesMax) {
     default void markLongRunning(long proposer, long requestId) {}
   }
 
-  AnswerSpace responseSpaceFor(Request request) {
+  TxnResponseBudget responseSpaceFor(Request request) {
     return waiting.isWaiting(request.proposer(), request.requestId())
-        ? AnswerSpace.of(responseBytesMax)
-        : AnswerSpace.NONE;
+        ? TxnResponseBudget.of(responseBytesMax)
+        : TxnResponseBudget.NONE;
   }
 }

@@ -5,12 +5,12 @@ import io.coxswain.server.base.fault.FaultCode;
 import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.statemachine.contract.Caller;
-import io.coxswain.server.statemachine.txn.AnswerSpace;
+import io.coxswain.server.statemachine.txn.TxnResponseBudget;
 import io.coxswain.server.statemachine.watch.AppliedRevision;
 import io.coxswain.server.statemachine.watch.WatchFeed;
 import io.coxswain.server.storage.mvcc.Change;
 import io.coxswain.server.storage.mvcc.KvWrites;
-import io.coxswain.server.storage.mvcc.PieceWriter;
+import io.coxswain.server.storage.mvcc.TxnChunkWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class Group implements AutoCloseable {
   private final DeferredWrites deferred = new DeferredWrites();
   private List<AppliedRevision> revisions = new ArrayList<>();
   private StateStore.@Nullable Batch undoableBatch;
-  private AnswerSpace responseSpace = AnswerSpace.NONE;
+  private TxnResponseBudget responseSpace = TxnResponseBudget.NONE;
   private Caller caller = Caller.MEMBER;
   private Runnable onFirstChunk = () -> {};
   private Consumer<Change> onChange = _ -> {};
@@ -83,7 +83,7 @@ final class Group implements AutoCloseable {
   /// Starts a request of the current entry.
   ///
   /// @param requester the caller to authorize
-  void begin(Caller requester, AnswerSpace space) {
+  void begin(Caller requester, TxnResponseBudget space) {
     caller = requester;
     responseSpace = space;
   }
@@ -101,7 +101,7 @@ final class Group implements AutoCloseable {
   /// Ends the current entry, and adds the size of its response to the group's size.
   void end() {
     bytes += responseSpace.reservedBytes();
-    responseSpace = AnswerSpace.NONE;
+    responseSpace = TxnResponseBudget.NONE;
   }
 
   /// Returns the caller of the current request.
@@ -115,13 +115,13 @@ final class Group implements AutoCloseable {
   }
 
   /// Returns the memory budget for the response to the current request.
-  AnswerSpace responseSpace() {
+  TxnResponseBudget responseSpace() {
     return responseSpace;
   }
 
   /// Whether a client of this member waits for the current request.
   boolean isAwaited() {
-    return !responseSpace.equals(AnswerSpace.NONE);
+    return !responseSpace.equals(TxnResponseBudget.NONE);
   }
 
   /// Whether the group must end with the current entry.
@@ -159,8 +159,8 @@ final class Group implements AutoCloseable {
   /// Returns the chunk writer for one transaction.
   ///
   /// @param beforeChunk called with the transaction's changes in each chunk, before it is written
-  PieceWriter chunkWriter(Consumer<List<Change>> beforeChunk) {
-    return new PieceWriter() {
+  TxnChunkWriter chunkWriter(Consumer<List<Change>> beforeChunk) {
+    return new TxnChunkWriter() {
       @Override
       public void accountFor(Change change) {
         firstRevision = Math.min(firstRevision, change.keyValue().getModRevision());

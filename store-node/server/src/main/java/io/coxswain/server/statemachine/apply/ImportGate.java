@@ -14,7 +14,7 @@ import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Family;
 import io.coxswain.server.statemachine.lease.LeaseStore;
-import io.coxswain.server.statemachine.txn.AnswerSpace;
+import io.coxswain.server.statemachine.txn.TxnResponseBudget;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -144,7 +144,7 @@ public final class ImportGate implements Executor {
       Set<AlarmMember> alarms = ForeignRequests.alarmsAfter(state.getAlarmsList(), request);
       state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();
     } else {
-      group.begin(change.caller(), AnswerSpace.NONE);
+      group.begin(change.caller(), TxnResponseBudget.NONE);
       // The result is ignored: if the change is rejected here, etcd rejected it too.
       var _ = importExecutor.execute(change.command(), group);
     }

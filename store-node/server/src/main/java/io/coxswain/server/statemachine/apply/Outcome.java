@@ -9,16 +9,17 @@ import io.coxswain.server.statemachine.membership.MemberList;
 public sealed interface Outcome {
 
   /// The outcome of an empty entry, such as a new leader's. No client waits for it.
-  record Silent() implements Outcome {}
+  record EmptyEntryApplied() implements Outcome {}
 
   /// The request was applied.
-  record Answered(long proposer, long requestId, Proposals.Applied result) implements Outcome {}
+  record RequestApplied(long proposer, long requestId, Proposals.Applied result)
+      implements Outcome {}
 
   /// Every member rejected the request, and the state is unchanged.
   record Refused(long proposer, long requestId, WireError error) implements Outcome {}
 
   /// The request was applied, but its response exceeded the size limit.
-  record Unanswerable(long proposer, long requestId) implements Outcome {}
+  record ResponseOverLimit(long proposer, long requestId) implements Outcome {}
 
   /// A membership change was applied (it may have had no effect).
   record MembersChanged(long proposer, long requestId, MemberList after) implements Outcome {}

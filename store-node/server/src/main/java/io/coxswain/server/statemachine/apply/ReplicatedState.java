@@ -74,7 +74,7 @@ public final class ReplicatedState implements StateMachine {
   private final KeyCommands keys;
   private final TenantCommands tenants;
   private final LeaseCommands leaseCommands;
-  private final LargeEntries largeEntries;
+  private final LargeEntryObserver largeEntries;
   private volatile AppliedMetadata appliedMetadata;
   private volatile String clusterVersion;
 
@@ -87,7 +87,8 @@ public final class ReplicatedState implements StateMachine {
 
   private @Nullable Consumer<KeyChange> changeObserver;
 
-  private ReplicatedState(StateStore store, KvWrites kv, Neighbours collaborators, Loaded loaded) {
+  private ReplicatedState(
+      StateStore store, KvWrites kv, StateMachineDependencies collaborators, Loaded loaded) {
     this.store = store;
     this.kv = kv;
     this.leases = collaborators.leases();
@@ -123,15 +124,16 @@ public final class ReplicatedState implements StateMachine {
   /// @param work times requests and compactions
   /// @param callers the clients that wait for responses
   /// @param tenantMeters count the requests that exceed a limit
-  public record Neighbours(
+  public record StateMachineDependencies(
       LeaseStore leases,
       WatchFeed watchers,
       WorkObserver work,
       Callers callers,
       TenantMeters tenantMeters,
-      LargeEntries largeEntries) {
-    public Neighbours(LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {
-      this(leases, watchers, work, callers, new TenantMeters(), LargeEntries.NONE);
+      LargeEntryObserver largeEntries) {
+    public StateMachineDependencies(
+        LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {
+      this(leases, watchers, work, callers, new TenantMeters(), LargeEntryObserver.NONE);
     }
   }
 
@@ -140,7 +142,7 @@ public final class ReplicatedState implements StateMachine {
   /// @param kv the MVCC store, which must be backed by `store`
   /// @param configured the timing to use if none has been replicated
   public static ReplicatedState open(
-      StateStore store, KvWrites kv, Neighbours collaborators, Timing configured)
+      StateStore store, KvWrites kv, StateMachineDependencies collaborators, Timing configured)
       throws IOException {
     try (StateStore.View view = store.view()) {
       Loaded loaded =
@@ -288,7 +290,7 @@ public final class ReplicatedState implements StateMachine {
   private Outcome execute(Entry entry, Group group) {
     try {
       return switch (entry.payload()) {
-        case Payload.Empty _ -> new Outcome.Silent();
+        case Payload.Empty _ -> new Outcome.EmptyEntryApplied();
         case Payload.Command(Bytes bytes) -> applyCommand(bytes, entry, group);
         case Payload.Membership(ConfChange change) -> applyConfChange(change, entry);
         case Payload.Retiming(Timing timing, Bytes context) ->
@@ -311,11 +313,11 @@ public final class ReplicatedState implements StateMachine {
     Result result = executor.execute(request.command(), group);
     timer.stop(isSuccess(result));
     if (group.responseSpace().isExceeded()) {
-      return new Outcome.Unanswerable(request.proposer(), request.requestId());
+      return new Outcome.ResponseOverLimit(request.proposer(), request.requestId());
     }
     return switch (result) {
       case Result.Done(var response, long revision) ->
-          new Outcome.Answered(
+          new Outcome.RequestApplied(
               request.proposer(),
               request.requestId(),
               new Applied(revision, entry.term(), response));
@@ -436,7 +438,7 @@ public final class ReplicatedState implements StateMachine {
     TimingHistory history = working.timing().advance(timing);
     working = working.with(history);
     Request.Origin origin = Request.originOf(context, entry.index());
-    return new Outcome.Answered(
+    return new Outcome.RequestApplied(
         origin.proposer(),
         origin.requestId(),
         new Applied(

@@ -54,7 +54,8 @@ public final class StandbyChanges {
   private static StandbyChange.Replay prepareForProposal(StandbyChange.Replay replay) {
     StandbyChange.Replay.Builder admitted = replay.toBuilder().clearEntries();
     for (ByteString bytes : replay.getEntriesList()) {
-      PrimaryEntry entry = decodeAndValidate(bytes, replay.getFirstIndex() + admitted.getEntriesCount());
+      PrimaryEntry entry =
+          decodeAndValidate(bytes, replay.getFirstIndex() + admitted.getEntriesCount());
       boolean alone = needsOwnEntry(entry);
       if (!alone || admitted.getEntriesCount() == 0) {
         admitted.addEntries(entry instanceof PrimaryEntry.Empty ? ByteString.EMPTY : bytes);

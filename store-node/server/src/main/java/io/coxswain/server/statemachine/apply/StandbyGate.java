@@ -16,7 +16,7 @@ import io.coxswain.server.base.version.ClusterLevel;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Family;
 import io.coxswain.server.statemachine.auth.AccessRules;
-import io.coxswain.server.statemachine.txn.AnswerSpace;
+import io.coxswain.server.statemachine.txn.TxnResponseBudget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -213,7 +213,7 @@ public final class StandbyGate implements Executor {
         case PrimaryEntry.Empty _ -> {}
         case PrimaryEntry.Retiming(TimingChange change) -> applyTimingChange(change);
         case PrimaryEntry.Change(Request request) -> {
-          group.begin(request.caller(), AnswerSpace.NONE);
+          group.begin(request.caller(), TxnResponseBudget.NONE);
           // A request that is rejected here was rejected on the primary too.
           var _ = primaryRequests.execute(request.command(), group);
         }

@@ -50,7 +50,8 @@ final class TenantCommands {
   }
 
   boolean exceedsEnforcedLimit(PutRequest put, Group group) {
-    return hasTenants() && exceedsEnforcedLimit(new TenantDemand(accounts.space(), put).exceededLimits(), group);
+    return hasTenants()
+        && exceedsEnforcedLimit(new TenantDemand(accounts.space(), put).exceededLimits(), group);
   }
 
   boolean exceedsEnforcedLimit(TxnPlan plan, Group group) {

@@ -81,7 +81,7 @@ public final class AuthStore implements AuthReads {
   final Records<User> users = new Records<>("user/", User.parser(), User::getRolesCount);
   final Records<Role> roles = new Records<>("role/", Role.parser(), Role::getKeyPermissionCount);
   private final AtomicLong revision = new AtomicLong(1);
-  private final KnownPermissions permissions = new KnownPermissions(this::computePermissions);
+  private final PermissionCache permissions = new PermissionCache(this::computePermissions);
   private final SimpleTokens tokens = new SimpleTokens();
   private volatile boolean enabled;
 

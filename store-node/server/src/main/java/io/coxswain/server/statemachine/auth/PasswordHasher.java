@@ -25,7 +25,7 @@ public final class PasswordHasher {
   private final HashQueue queue;
   private final Randomness secureRandom;
   private final int cost;
-  private final RightPasswords verified;
+  private final VerifiedPasswordCache verified;
 
   /// @param executor runs the slow hashing tasks, which are submitted one at a time
   /// @param secureRandom a cryptographically secure random source
@@ -33,7 +33,7 @@ public final class PasswordHasher {
   public PasswordHasher(Executor executor, Randomness secureRandom, int cost, Pacing pacing) {
     this.queue = new HashQueue(executor, pacing);
     this.secureRandom = secureRandom;
-    this.verified = new RightPasswords(secureRandom);
+    this.verified = new VerifiedPasswordCache(secureRandom);
     this.cost = cost;
   }
 

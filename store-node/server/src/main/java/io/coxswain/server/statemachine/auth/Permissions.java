@@ -14,7 +14,9 @@ public record Permissions(boolean isRoot, KeyRangeSet readable, KeyRangeSet writ
   /// @param granted the permissions of all the user's roles
   static Permissions of(boolean isRoot, List<Permission> granted) {
     return new Permissions(
-        isRoot, mergeRanges(granted, Permission.Type.READ), mergeRanges(granted, Permission.Type.WRITE));
+        isRoot,
+        mergeRanges(granted, Permission.Type.READ),
+        mergeRanges(granted, Permission.Type.WRITE));
   }
 
   /// Merges the key ranges that allow one type of access. Unknown permission types allow nothing.

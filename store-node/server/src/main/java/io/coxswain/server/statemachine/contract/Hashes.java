@@ -1,6 +1,6 @@
 package io.coxswain.server.statemachine.contract;
 
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.util.concurrent.CompletableFuture;
 
 /// Checksums of the store, for comparing members.
@@ -10,5 +10,5 @@ public interface Hashes {
   /// revision. Fails with [io.coxswain.server.base.fault.RequestFailed] for a compacted or future revision.
   ///
   /// @param revision the last revision to hash; 0 for the current one
-  CompletableFuture<HashAnswer> hashKv(long revision);
+  CompletableFuture<KvHashResult> hashKv(long revision);
 }

@@ -10,18 +10,18 @@ public final class LeaderFeed {
   /// The leader that this member knows.
   ///
   /// @param leaderId 0 if none
-  public record Lead(long leaderId, long term) {}
+  public record PublishedLeader(long leaderId, long term) {}
 
-  private final Set<Consumer<Lead>> listeners = ConcurrentHashMap.newKeySet();
-  private volatile Lead latest = new Lead(0, 0);
+  private final Set<Consumer<PublishedLeader>> listeners = ConcurrentHashMap.newKeySet();
+  private volatile PublishedLeader latest = new PublishedLeader(0, 0);
 
   /// Returns the most recently published leader and term.
-  public Lead latest() {
+  public PublishedLeader latest() {
     return latest;
   }
 
   /// Notifies the listeners if the leader or the term has changed. Called by the consensus lane.
-  public void publish(Lead leader) {
+  public void publish(PublishedLeader leader) {
     if (!leader.equals(latest)) {
       latest = leader;
       listeners.forEach(listener -> listener.accept(leader));
@@ -31,7 +31,7 @@ public final class LeaderFeed {
   /// Subscribes to all later changes. The listener may also receive the current value.
   ///
   /// @return an action that unsubscribes the listener
-  public Runnable subscribe(Consumer<Lead> listener) {
+  public Runnable subscribe(Consumer<PublishedLeader> listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
   }

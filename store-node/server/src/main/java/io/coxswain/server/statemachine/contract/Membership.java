@@ -87,7 +87,7 @@ public interface Membership {
 
   /// Proposes a change, and returns the new list once this member has applied it. The leader runs
   /// the safety checks (strict reconfiguration, learner lag, quorum). Fails with [io.coxswain.server.base.fault.RequestFailed],
-  /// or with [MembershipMoved] if `expectedIndex` is outdated.
+  /// or with [StaleMembershipIndex] if `expectedIndex` is outdated.
   ///
   /// @param expectedIndex if present, the change is made only at this membership index
   CompletableFuture<Result> change(Change change, OptionalLong expectedIndex);

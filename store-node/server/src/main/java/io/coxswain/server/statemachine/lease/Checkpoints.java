@@ -74,7 +74,9 @@ final class Checkpoints {
   ///
   /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
   void promote(long recentTermNanos) {
-    leaseStore.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::markCheckpointed);
+    leaseStore.all().stream()
+        .filter(lease -> lease.remainingSeconds() > 0)
+        .forEach(this::markCheckpointed);
     this.recentTermNanos = recentTermNanos;
     termStartNanos = clock.nanoTime();
     scheduleNextRound(termStartNanos, leaseStore.size());
@@ -134,7 +136,8 @@ final class Checkpoints {
   private boolean needsCheckpoint(Lease lease, long leftSeconds, long now) {
     long written = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
     long surplus = Math.min(written, Expiry.TRACKED_TTL_SECONDS_MAX) - leftSeconds;
-    boolean outlivesLeaders = isLeadershipUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
+    boolean outlivesLeaders =
+        isLeadershipUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
     return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
   }
 

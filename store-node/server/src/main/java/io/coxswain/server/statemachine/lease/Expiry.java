@@ -53,7 +53,7 @@ final class Expiry {
 
   private final Map<Long, Lease> tracked = new HashMap<>();
 
-  private final PriorityQueue<Look> checks = new PriorityQueue<>(Look.SOONEST_FIRST);
+  private final PriorityQueue<ExpiryCheck> checks = new PriorityQueue<>(ExpiryCheck.SOONEST_FIRST);
 
   /// The leases with an in-flight revocation, oldest proposal first.
   private final LinkedHashMap<Lease, Revocation> revoking = new LinkedHashMap<>();
@@ -174,7 +174,7 @@ final class Expiry {
       return;
     }
     if (lease.deadlineNanos() - now > 0) {
-      checks.add(new Look(lease, lease.deadlineNanos()));
+      checks.add(new ExpiryCheck(lease, lease.deadlineNanos()));
     } else {
       expiredCount.increment();
       pacing.charge(
@@ -217,7 +217,7 @@ final class Expiry {
   private void track(Lease lease, long forNanos) {
     lease.setDeadlineNanos(clock.nanoTime() + forNanos);
     tracked.put(lease.id(), lease);
-    checks.add(new Look(lease, lease.deadlineNanos()));
+    checks.add(new ExpiryCheck(lease, lease.deadlineNanos()));
   }
 
   private void untrack(long id) {
@@ -257,8 +257,8 @@ final class Expiry {
   private record Revocation(long retryNanos, int weight) {}
 
   /// A scheduled expiry check of a lease. Monotonic times are compared by subtraction.
-  private record Look(Lease lease, long atNanos) {
-    static final Comparator<Look> SOONEST_FIRST =
+  private record ExpiryCheck(Lease lease, long atNanos) {
+    static final Comparator<ExpiryCheck> SOONEST_FIRST =
         (one, other) -> {
           long apart = one.atNanos - other.atNanos;
           return apart != 0 ? Long.signum(apart) : Long.compare(one.lease.id(), other.lease.id());

@@ -36,16 +36,17 @@ public final class Lessor implements Lane<Lessor.Event> {
     ///
     /// @param extensionNanos the current election timeout, which is added to every lease
     /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
-    record Led(long term, long extensionNanos, long recentTermNanos) implements Event {}
+    record LeadershipAcquired(long term, long extensionNanos, long recentTermNanos)
+        implements Event {}
 
     /// This member has lost leadership.
-    record Deposed() implements Event {}
+    record LeadershipEnded() implements Event {}
 
     /// Wakes the lane, because leases have changed or a confirmation round has completed.
-    record Look() implements Event {}
+    record LessorWakeup() implements Event {}
 
     /// A client's keep-alive or time-to-live request.
-    record Asked(Question question) implements Event {}
+    record RequestReceived(LessorRequest question) implements Event {}
   }
 
   /// The limit on requests that wait for a leadership confirmation, and separately on renewals that
@@ -64,20 +65,20 @@ public final class Lessor implements Lane<Lessor.Event> {
   private long term;
 
   /// A batch of requests, and the leadership confirmation that started after they arrived.
-  private record Round(List<Question> requests, CompletableFuture<Void> confirmed) {}
+  private record Round(List<LessorRequest> requests, CompletableFuture<Void> confirmed) {}
 
   /// The in-flight rounds, oldest first. They overlap, so that a request waits for only one round
   /// trip. They finish in order, because a round relies on earlier rounds to clear checkpoints.
   private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
-  private List<Question> waiting = new ArrayList<>();
+  private List<LessorRequest> waiting = new ArrayList<>();
 
   /// The number of requests in `rounds` and `waiting`.
   private int unconfirmed;
 
   /// Renewals that arrived after their lease's revocation was proposed. They complete with TTL 0
   /// once it is applied.
-  private final Map<Long, List<Question.Renew>> lateRenewals = new HashMap<>();
+  private final Map<Long, List<LessorRequest.Renew>> lateRenewals = new HashMap<>();
 
   private int lateRenewalCount;
 
@@ -103,14 +104,15 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// `RequestFailed` if this member is not the leader or too many requests are pending.
   /// Thread-safe.
   public CompletableFuture<Long> renew(long id) {
-    Question.Renew request = new Question.Renew(id, clock.nanoTime(), new CompletableFuture<>());
+    LessorRequest.Renew request =
+        new LessorRequest.Renew(id, clock.nanoTime(), new CompletableFuture<>());
     submit(request);
     return request.response();
   }
 
   /// Returns the remaining TTL, or empty for an unknown lease. Fails like [#renew]. Thread-safe.
   public CompletableFuture<Optional<TimeToLive>> timeToLive(long id) {
-    Question.Inspect request = new Question.Inspect(id, new CompletableFuture<>());
+    LessorRequest.Inspect request = new LessorRequest.Inspect(id, new CompletableFuture<>());
     submit(request);
     return request.response();
   }
@@ -139,15 +141,15 @@ public final class Lessor implements Lane<Lessor.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Led(long newTerm, long extensionNanos, long recentTermNanos) -> {
+      case Event.LeadershipAcquired(long newTerm, long extensionNanos, long recentTermNanos) -> {
         demote();
         term = newTerm;
         expiry.promote(checkpoints::initialTtlSeconds, extensionNanos);
         checkpoints.promote(recentTermNanos);
       }
-      case Event.Deposed _ -> demote();
-      case Event.Look _ -> {}
-      case Event.Asked(Question request) -> queueForConfirmation(request);
+      case Event.LeadershipEnded _ -> demote();
+      case Event.LessorWakeup _ -> {}
+      case Event.RequestReceived(LessorRequest request) -> queueForConfirmation(request);
     }
   }
 
@@ -159,7 +161,7 @@ public final class Lessor implements Lane<Lessor.Event> {
           .ifPresentOrElse(this::failRounds, () -> removeOldestRound().forEach(this::respond));
     }
     if (!waiting.isEmpty()) {
-      List<Question> inRound = waiting;
+      List<LessorRequest> inRound = waiting;
       waiting = new ArrayList<>();
       CompletableFuture<Void> round =
           checkpoints.clear(leasesToRenew(inRound)).thenCompose(_ -> authority.confirmLeadership());
@@ -170,8 +172,8 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
-  private List<Question> removeOldestRound() {
-    List<Question> requests = rounds.remove().requests();
+  private List<LessorRequest> removeOldestRound() {
+    List<LessorRequest> requests = rounds.remove().requests();
     unconfirmed -= requests.size();
     return requests;
   }
@@ -180,7 +182,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// cannot succeed, because the checkpoints that the oldest should have cleared may remain.
   private void failRounds(WireError error) {
     while (!rounds.isEmpty()) {
-      List<Question> failed = removeOldestRound();
+      List<LessorRequest> failed = removeOldestRound();
       checkpoints.markUncleared(leasesToRenew(failed));
       failed.forEach(request -> request.fail(error));
     }
@@ -205,9 +207,9 @@ public final class Lessor implements Lane<Lessor.Event> {
     checkpoints.proposeDue(term, expiry.trackedLeases());
   }
 
-  private List<Lease> leasesToRenew(List<Question> requests) {
+  private List<Lease> leasesToRenew(List<LessorRequest> requests) {
     return requests.stream()
-        .filter(Question.Renew.class::isInstance)
+        .filter(LessorRequest.Renew.class::isInstance)
         .flatMap(renewal -> Stream.ofNullable(leaseStore.find(renewal.id())))
         .distinct()
         .toList();
@@ -224,16 +226,16 @@ public final class Lessor implements Lane<Lessor.Event> {
   }
 
   private void wake() {
-    mailbox.offer(new Event.Look()); // a full mailbox wakes the lane anyway
+    mailbox.offer(new Event.LessorWakeup()); // a full mailbox wakes the lane anyway
   }
 
-  private void submit(Question request) {
-    if (!mailbox.offer(new Event.Asked(request))) {
+  private void submit(LessorRequest request) {
+    if (!mailbox.offer(new Event.RequestReceived(request))) {
       request.fail(WireError.TOO_MANY_REQUESTS);
     }
   }
 
-  private void queueForConfirmation(Question request) {
+  private void queueForConfirmation(LessorRequest request) {
     if (term == 0) {
       request.fail(WireError.NOT_LEADER);
     } else if (unconfirmed >= PENDING_REQUESTS_MAX) {
@@ -241,7 +243,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     } else {
       waiting.add(request);
       unconfirmed++;
-      if (request instanceof Question.Renew renewal) {
+      if (request instanceof LessorRequest.Renew renewal) {
         // Renew before the confirmation, so that the lease cannot expire during the round.
         // Extending a lease is always safe.
         renewIfAlive(renewal);
@@ -249,14 +251,15 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
-  private void respond(Question request) {
+  private void respond(LessorRequest request) {
     switch (request) {
-      case Question.Renew renewal -> respond(renewal);
-      case Question.Inspect inspection -> inspection.response().complete(timeToLiveOf(inspection));
+      case LessorRequest.Renew renewal -> respond(renewal);
+      case LessorRequest.Inspect inspection ->
+          inspection.response().complete(timeToLiveOf(inspection));
     }
   }
 
-  private void respond(Question.Renew renewal) {
+  private void respond(LessorRequest.Renew renewal) {
     Lease lease = leaseStore.find(renewal.id());
     if (lease == null) {
       renewal.response().complete(0L);
@@ -271,7 +274,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
-  private Optional<TimeToLive> timeToLiveOf(Question.Inspect inspection) {
+  private Optional<TimeToLive> timeToLiveOf(LessorRequest.Inspect inspection) {
     Lease lease = leaseStore.find(inspection.id());
     if (lease == null) {
       return Optional.empty();
@@ -280,7 +283,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     return Optional.of(new TimeToLive(left, lease.ttlSeconds()));
   }
 
-  private boolean renewIfAlive(Question.Renew renewal) {
+  private boolean renewIfAlive(LessorRequest.Renew renewal) {
     Lease lease = leaseStore.find(renewal.id());
     if (lease == null || expiry.isRevoking(lease)) {
       return false;
@@ -291,7 +294,7 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   private void processLeaseChanges() {
     for (Long revokedId : expiry.onLeasesChanged(leaseStore.drainChangedIds())) {
-      List<Question.Renew> renewals = lateRenewals.remove(revokedId);
+      List<LessorRequest.Renew> renewals = lateRenewals.remove(revokedId);
       if (renewals != null) {
         lateRenewalCount -= renewals.size();
         renewals.forEach(renewal -> renewal.response().complete(0L));
@@ -303,7 +306,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     term = 0;
     expiry.demote();
     checkpoints.demote();
-    List<Question> unanswered = new ArrayList<>();
+    List<LessorRequest> unanswered = new ArrayList<>();
     rounds.forEach(round -> unanswered.addAll(round.requests()));
     unanswered.addAll(waiting);
     lateRenewals.values().forEach(unanswered::addAll);

@@ -11,8 +11,8 @@ import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.statemachine.lease.LeaseStore;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.WriteTxn;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class KeyOperations {
     }
   }
 
-  public PutResponse.Builder put(WriteTxn txn, PutRequest put, AnswerSpace responseSpace) {
+  public PutResponse.Builder put(WriteTxn txn, PutRequest put, TxnResponseBudget responseSpace) {
     ByteString value = put.getValue();
     long lease = put.getLease();
     if (put.getIgnoreValue() || put.getIgnoreLease()) {
@@ -68,7 +68,7 @@ public final class KeyOperations {
   }
 
   public DeleteRangeResponse.Builder deleteRange(
-      WriteTxn txn, DeleteRangeRequest delete, AnswerSpace responseSpace) {
+      WriteTxn txn, DeleteRangeRequest delete, TxnResponseBudget responseSpace) {
     boolean previous =
         delete.getPrevKv()
             && responseSpace.tryReserve(
@@ -80,12 +80,12 @@ public final class KeyOperations {
   }
 
   /// Reads a range, unless the response does not need it or has no space for it.
-  RangeResponse range(WriteTxn txn, RangeRequest range, AnswerSpace responseSpace) {
+  RangeResponse range(WriteTxn txn, RangeRequest range, TxnResponseBudget responseSpace) {
     RangeQuery query = RangeTranslation.toQuery(range);
     if (!responseSpace.tryReserve(txn, query)) {
       return RangeResponse.getDefaultInstance();
     }
-    RangeAnswer found = txn.range(query);
+    KvRangeResult found = txn.range(query);
     return RangeTranslation.toResponse(found, headerAt(found.revision()));
   }
 

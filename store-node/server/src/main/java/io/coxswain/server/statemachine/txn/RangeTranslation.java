@@ -5,7 +5,7 @@ import io.coxswain.api.etcd.RangeRequest.SortOrder;
 import io.coxswain.api.etcd.RangeRequest.SortTarget;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.ResponseHeader;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeQuery.Filters;
 import io.coxswain.server.storage.mvcc.RangeQuery.Order;
@@ -33,7 +33,7 @@ public final class RangeTranslation {
             request.getMaxCreateRevision()));
   }
 
-  public static RangeResponse toResponse(RangeAnswer result, ResponseHeader header) {
+  public static RangeResponse toResponse(KvRangeResult result, ResponseHeader header) {
     return RangeResponse.newBuilder()
         .setHeader(header)
         .addAllKvs(result.keyValues())

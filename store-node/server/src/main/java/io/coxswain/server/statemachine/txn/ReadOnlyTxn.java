@@ -8,8 +8,8 @@ import io.coxswain.api.etcd.ResponseOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import java.util.List;
 
 /// Executes a transaction that contains only ranges. It bypasses the Raft log and needs only a
@@ -64,7 +64,7 @@ public final class ReadOnlyTxn {
       RangeRequest range = operation.getRequestRange();
       RangeRequest pinned =
           range.getRevision() <= 0 ? range.toBuilder().setRevision(revision).build() : range;
-      RangeAnswer result = kv.range(RangeTranslation.toQuery(pinned));
+      KvRangeResult result = kv.range(RangeTranslation.toQuery(pinned));
       response.addResponses(
           ResponseOp.newBuilder()
               .setResponseRange(RangeTranslation.toResponse(result, headerAt(revision))));

@@ -88,7 +88,8 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   /// Executes the plan. The caller sets the response header, once the final revision is known.
   ///
   /// @param responseSpace the budget for the data that is read
-  public TxnResponse.Builder execute(WriteTxn txn, KeyOperations keys, AnswerSpace responseSpace) {
+  public TxnResponse.Builder execute(
+      WriteTxn txn, KeyOperations keys, TxnResponseBudget responseSpace) {
     TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
     for (Step step : steps) {
       response.addResponses(
@@ -124,7 +125,7 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   private static ResponseOp execute(
-      WriteTxn txn, KeyOperations keys, RequestOp operation, AnswerSpace responseSpace) {
+      WriteTxn txn, KeyOperations keys, RequestOp operation, TxnResponseBudget responseSpace) {
     ResponseOp.Builder response = ResponseOp.newBuilder();
     switch (operation.getRequestCase()) {
       case REQUEST_RANGE ->

@@ -7,17 +7,17 @@ import java.util.TreeMap;
 /// One user's watchers that are catching up, ordered by how far they are behind. Confined to the
 /// watch lane.
 final class Backlog {
-  private final TreeMap<Spot, Watcher> watchers = new TreeMap<>();
+  private final TreeMap<WatcherPosition, Watcher> watchers = new TreeMap<>();
 
   /// The revision at which [CatchUp] continues its pass over the history.
   long scanRevision;
 
   void add(long next, Watcher watcher) {
-    watchers.put(new Spot(next, watcher.number()), watcher);
+    watchers.put(new WatcherPosition(next, watcher.number()), watcher);
   }
 
   void remove(long next, Watcher watcher) {
-    watchers.remove(new Spot(next, watcher.number()));
+    watchers.remove(new WatcherPosition(next, watcher.number()));
   }
 
   boolean isEmpty() {
@@ -26,17 +26,17 @@ final class Backlog {
 
   /// Returns a live view of the watchers whose next revision is `revision` or later. Copy the view
   /// before changing the state of any watcher in it.
-  SortedMap<Spot, Watcher> watchersFrom(long revision) {
-    return watchers.tailMap(new Spot(revision, Long.MIN_VALUE));
+  SortedMap<WatcherPosition, Watcher> watchersFrom(long revision) {
+    return watchers.tailMap(new WatcherPosition(revision, Long.MIN_VALUE));
   }
 
   /// A watcher's sort key: the next revision that it needs, then its unique number.
-  record Spot(long next, long number) implements Comparable<Spot> {
-    private static final Comparator<Spot> ORDER =
-        Comparator.comparingLong(Spot::next).thenComparingLong(Spot::number);
+  record WatcherPosition(long next, long number) implements Comparable<WatcherPosition> {
+    private static final Comparator<WatcherPosition> ORDER =
+        Comparator.comparingLong(WatcherPosition::next).thenComparingLong(WatcherPosition::number);
 
     @Override
-    public int compareTo(Spot other) {
+    public int compareTo(WatcherPosition other) {
       return ORDER.compare(this, other);
     }
   }

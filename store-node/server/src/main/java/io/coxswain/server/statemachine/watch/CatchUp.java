@@ -97,14 +97,15 @@ final class CatchUp {
 
   /// Marks the watchers that need only future revisions as synced.
   private void markSyncedIfCaughtUp(Backlog backlog, long current) {
-    for (Watcher watcher : selectWatchers(backlog.watchersFrom(current + 1), Long.MAX_VALUE, batchLimits())) {
+    for (Watcher watcher :
+        selectWatchers(backlog.watchersFrom(current + 1), Long.MAX_VALUE, batchLimits())) {
       table.changeState(watcher, new WatcherState.Synced(watcher.state().next()));
     }
   }
 
   /// Serves the watchers whose next revision is still in the ring, which is the common case.
   private void catchUpFromRing(Backlog backlog, long current) {
-    SortedMap<Backlog.Spot, Watcher> inRing = backlog.watchersFrom(ring.firstRevision());
+    SortedMap<Backlog.WatcherPosition, Watcher> inRing = backlog.watchersFrom(ring.firstRevision());
     if (inRing.isEmpty()) {
       return;
     }
@@ -114,13 +115,13 @@ final class CatchUp {
             .toList();
     // The batch is empty if the ring has just evicted the revision. The history then serves it.
     if (!batch.isEmpty()) {
-      deliverBatch(new Piece(batch, batch.getLast().revision()), inRing, current);
+      deliverBatch(new RevisionBatch(batch, batch.getLast().revision()), inRing, current);
     }
   }
 
   private void catchUpFromHistory(Backlog backlog, long current) {
     long end = Math.min(ring.firstRevision() - 1, current);
-    SortedMap<Backlog.Spot, Watcher> above = backlog.watchersFrom(backlog.scanRevision);
+    SortedMap<Backlog.WatcherPosition, Watcher> above = backlog.watchersFrom(backlog.scanRevision);
     if (above.isEmpty() || above.firstKey().next() > end) {
       above = backlog.watchersFrom(0);
     }
@@ -136,7 +137,7 @@ final class CatchUp {
         backlog.scanRevision = from + 1;
         return;
       }
-      Piece batch = readHistory(from, end);
+      RevisionBatch batch = readHistory(from, end);
       if (batch.through() < from) {
         large.assignParts(from, selectWatchers(above, from, LARGE_BATCH), current);
         backlog.scanRevision = from;
@@ -166,7 +167,8 @@ final class CatchUp {
 
   /// Returns the watchers whose next revision is below `revision`, up to the limit for one step.
   /// Unlike [#selectWatchers], it includes those in the middle of a large revision.
-  private List<Watcher> watchersBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
+  private List<Watcher> watchersBelow(
+      SortedMap<Backlog.WatcherPosition, Watcher> watchers, long revision) {
     return watchers.values().stream()
         .takeWhile(watcher -> watcher.state().next() < revision)
         .limit(batchLimits().watchers())
@@ -175,7 +177,7 @@ final class CatchUp {
 
   /// Reads one batch from the history. It stops before a large revision, so it is empty if revision
   /// `from` is large.
-  private Piece readHistory(long from, long end) {
+  private RevisionBatch readHistory(long from, long end) {
     List<SharedRevision> revisions = new ArrayList<>();
     try (ChangeCursor cursor = past.openCursor(from)) {
       long bytes = 0;
@@ -189,15 +191,15 @@ final class CatchUp {
           changes = new ArrayList<>();
           revisionBytes = 0;
           if (bytes >= batchLimits().bytes()) {
-            return new Piece(revisions, revision - 1);
+            return new RevisionBatch(revisions, revision - 1);
           }
         }
         if (revision > end) {
-          return new Piece(revisions, end);
+          return new RevisionBatch(revisions, end);
         }
         revisionBytes += SharedRevision.bytesOf(change);
         if (large.isLarge(revisionBytes)) {
-          return new Piece(revisions, revision - 1);
+          return new RevisionBatch(revisions, revision - 1);
         }
         changes.add(change);
       }
@@ -205,7 +207,7 @@ final class CatchUp {
         addRevision(changes, revisions);
       }
     }
-    return new Piece(revisions, end);
+    return new RevisionBatch(revisions, end);
   }
 
   private static long addRevision(List<Change> changes, List<SharedRevision> into) {
@@ -215,7 +217,8 @@ final class CatchUp {
     return shared.bytes();
   }
 
-  private void deliverBatch(Piece batch, SortedMap<Backlog.Spot, Watcher> from, long current) {
+  private void deliverBatch(
+      RevisionBatch batch, SortedMap<Backlog.WatcherPosition, Watcher> from, long current) {
     List<Watcher> group = selectWatchers(from, batch.through(), batchLimits());
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
@@ -232,7 +235,7 @@ final class CatchUp {
   /// their previous values are too large.
   ///
   /// @return the last revision that was processed
-  private long collectEvents(WatcherGroup interests, Piece batch) {
+  private long collectEvents(WatcherGroup interests, RevisionBatch batch) {
     long previousBytes = 0;
     long[] events = {0};
     for (SharedRevision revision : batch.revisions()) {
@@ -247,7 +250,8 @@ final class CatchUp {
       }
       previousBytes += revision.previousBytes();
       revision.dropPreviousValues();
-      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= batchLimits().events()) {
+      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX
+          || events[0] >= batchLimits().events()) {
         return revision.revision();
       }
     }
@@ -257,7 +261,7 @@ final class CatchUp {
   /// Returns the first watchers whose next revision is at most `through`, up to the limit for one
   /// step. Skips those in the middle of a large revision.
   private static List<Watcher> selectWatchers(
-      SortedMap<Backlog.Spot, Watcher> from, long through, Bounds bounds) {
+      SortedMap<Backlog.WatcherPosition, Watcher> from, long through, Bounds bounds) {
     return from.entrySet().stream()
         .takeWhile(entry -> entry.getKey().next() <= through)
         .map(entry -> entry.getValue())
@@ -267,5 +271,5 @@ final class CatchUp {
   }
 
   /// A batch that holds all changes from its start up to revision `through`.
-  private record Piece(List<SharedRevision> revisions, long through) {}
+  private record RevisionBatch(List<SharedRevision> revisions, long through) {}
 }

@@ -197,7 +197,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   @Override
   public long nextDeadlineNanos() {
-    return earlierDeadline(retryNanos, earlierDeadline(progress.nextDueNanos(), budget.nextDueNanos()));
+    return earlierDeadline(
+        retryNanos, earlierDeadline(progress.nextDueNanos(), budget.nextDueNanos()));
   }
 
   private static long earlierDeadline(long one, long other) {
@@ -343,7 +344,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     long id = wantedId == 0 ? stream.allocateWatchId() : wantedId;
     long next = spec.startRevision() > 0 ? spec.startRevision() : now + 1;
     WatcherState state =
-        next > deliveredRevision ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next);
+        next > deliveredRevision
+            ? new WatcherState.Synced(next)
+            : new WatcherState.CatchingUp(next);
     Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state);
     Optional<String> rejection =
         table.tryAdd(watcher, () -> cancelWatcher(stream, id, WireError.TOO_MANY_REQUESTS.text()));

@@ -88,6 +88,9 @@ final class HistoryCursor implements ChangeCursor {
     Revision previous = record.previous();
     History source = history;
     return new Change(
-        at.revision(), at.tombstone(), keyValue, () -> source.previousKeyValue(key, main, previous));
+        at.revision(),
+        at.tombstone(),
+        keyValue,
+        () -> source.previousKeyValue(key, main, previous));
   }
 }

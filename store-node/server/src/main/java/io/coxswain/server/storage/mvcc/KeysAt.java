@@ -27,7 +27,7 @@ sealed interface KeysAt {
   /// Passes the keys of a range to the callback in order, until it returns false.
   ///
   /// @return false if the callback stopped the scan
-  boolean scan(KeyRange span, Looker visitor);
+  boolean scan(KeyRange span, KeyScanVisitor visitor);
 
   /// Returns the number of keys in the range.
   long count(KeyRange span);
@@ -39,13 +39,13 @@ sealed interface KeysAt {
   long nanosPerKey();
 
   /// Receives the keys of a scan.
-  interface Looker {
+  interface KeyScanVisitor {
     /// @param meta null for a scanned key that did not exist at the revision
     /// @return whether to continue the scan
     boolean visit(byte[] key, @Nullable KeyMeta meta);
   }
 
-  /// Like [#scan(KeyRange, Looker)], but omits the keys that did not exist at the revision.
+  /// Like [#scan(KeyRange, KeyScanVisitor)], but omits the keys that did not exist at the revision.
   default boolean visit(KeyRange span, Predicate<Row> visitor) {
     return scan(span, (key, meta) -> meta == null || visitor.test(new Row(key, meta)));
   }
@@ -98,7 +98,7 @@ sealed interface KeysAt {
   /// The keys of an in-memory tree. A scan costs O(log n) plus the number of rows.
   record OfTree(KeyTree tree) implements KeysAt {
     @Override
-    public boolean scan(KeyRange span, Looker visitor) {
+    public boolean scan(KeyRange span, KeyScanVisitor visitor) {
       KeyTree.Walk walk = tree.walk(span);
       while (walk.next()) {
         if (!visitor.visit(walk.key(), walk.meta())) {
@@ -153,7 +153,7 @@ sealed interface KeysAt {
     }
 
     @Override
-    public boolean scan(KeyRange span, Looker visitor) {
+    public boolean scan(KeyRange span, KeyScanVisitor visitor) {
       if (span.isEmpty()) {
         return true;
       }

@@ -29,12 +29,12 @@ final class KvHash {
   private static final Logger LOG = LoggerFactory.getLogger(KvHash.class);
 
   private final StateStore.View view;
-  private final Published published;
+  private final PublishedKvState published;
   private final long revision;
   private final boolean noLiveKeys;
 
   /// @param view must be at least as new as `published`, and contain every record visible to it
-  KvHash(StateStore.View view, Published published, long revision) {
+  KvHash(StateStore.View view, PublishedKvState published, long revision) {
     this.view = view;
     this.published = published;
     this.revision = revision;

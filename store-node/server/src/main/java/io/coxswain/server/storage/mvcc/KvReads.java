@@ -13,8 +13,8 @@ public interface KvReads {
   ///
   /// @throws RevisionCompacted if the revision was compacted
   /// @throws RevisionInFuture if the revision is above the current one
-  /// @throws AnswerTooLarge if the read would cost more than `max`
-  RangeAnswer range(RangeQuery query, ReadCost max);
+  /// @throws ReadCostExceeded if the read would cost more than `max`
+  KvRangeResult range(RangeQuery query, ReadCost max);
 
   /// Starts a range read whose result, of any size, is returned incrementally.
   ///
@@ -23,7 +23,7 @@ public interface KvReads {
 
   /// Computes the cost of a range read. It reads values only if the query sorts by value.
   ///
-  /// @throws AnswerTooLarge if the cost exceeds `max`
+  /// @throws ReadCostExceeded if the cost exceeds `max`
   ReadCost estimateCost(RangeQuery query, ReadCost max);
 
   /// Passes the key-values of a range to the visitor in key order, until it returns false. The
@@ -52,7 +52,7 @@ public interface KvReads {
   }
 
   /// Reads a range without a cost limit.
-  default RangeAnswer range(RangeQuery query) {
+  default KvRangeResult range(RangeQuery query) {
     return range(query, ReadCost.UNLIMITED);
   }
 
@@ -69,10 +69,10 @@ public interface KvReads {
   }
 
   /// Thrown if a read would exceed its cost limit.
-  final class AnswerTooLarge extends RuntimeException {
+  final class ReadCostExceeded extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public AnswerTooLarge() {
+    public ReadCostExceeded() {
       super("the response would be too large", null, false, false);
     }
   }

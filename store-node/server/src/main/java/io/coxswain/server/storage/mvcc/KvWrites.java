@@ -27,7 +27,7 @@ public interface KvWrites {
   WriteTxn begin(StateStore.Batch batch);
 
   /// Begins a transaction that may change any amount of data, and writes it in chunks if needed.
-  WriteTxn beginChunked(StateStore.Batch batch, PieceWriter chunkWriter);
+  WriteTxn beginChunked(StateStore.Batch batch, TxnChunkWriter chunkWriter);
 
   /// Compacts the history below a revision. Call it between transactions. The next [#seal] stores
   /// the compacted revision, and the next [#publish()] makes it visible. [#compactStep] deletes the

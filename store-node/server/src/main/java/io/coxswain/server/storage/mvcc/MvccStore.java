@@ -51,11 +51,11 @@ public final class MvccStore implements KvReads, KvWrites {
   private final StateStore store;
   private final History history;
   private final RecentTrees recent;
-  private final Working working;
+  private final MutableKvState working;
   private final OpenScans scans = new OpenScans();
   private final PageCounts pages = new PageCounts();
   private final RangeReader currentReader = new RangeReader(this::currentValue, pages);
-  private volatile Published published;
+  private volatile PublishedKvState published;
   private volatile TenantSpace tenantSpace;
 
   private MvccStore(
@@ -68,10 +68,10 @@ public final class MvccStore implements KvReads, KvWrites {
       throws IOException {
     KeyTree keys = loaded.build();
     this.store = store;
-    this.published = Published.of(keys, counters);
+    this.published = PublishedKvState.of(keys, counters);
     this.history = new History(store, new ValueCache(cacheBytesMax), () -> published.compacted());
     this.recent = new RecentTrees(history, index);
-    this.working = new Working(store, history, keys, index, counters, stats);
+    this.working = new MutableKvState(store, history, keys, index, counters, stats);
     working.tenants().load();
     this.tenantSpace = working.tenants().publish(keys);
   }
@@ -95,7 +95,8 @@ public final class MvccStore implements KvReads, KvWrites {
     return new MvccStore(store, loadKeyIndex(store, index), index, counters, cacheBytes, stats);
   }
 
-  private static KeyTreeBuilder loadKeyIndex(StateStore store, IndexBytes index) throws IOException {
+  private static KeyTreeBuilder loadKeyIndex(StateStore store, IndexBytes index)
+      throws IOException {
     KeyTreeBuilder builder = new KeyTreeBuilder();
     Milestones progress = Milestones.ofRecords();
     byte[] first = {};
@@ -103,7 +104,9 @@ public final class MvccStore implements KvReads, KvWrites {
         Cursor cursor = view.scanUncached(Family.KEY_INDEX, new byte[0], Optional.empty())) {
       while (cursor.next()) {
         if (progress.advance(1)) {
-          LOG.atInfo().addKeyValue("records", progress.workDone()).log("still loading the key index");
+          LOG.atInfo()
+              .addKeyValue("records", progress.workDone())
+              .log("still loading the key index");
         }
         byte[] entry = cursor.key();
         if (first.length > 0 && IndexKey.belongsTo(entry, first)) {
@@ -170,14 +173,14 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public RangeAnswer range(RangeQuery query, ReadCost max) {
+  public KvRangeResult range(RangeQuery query, ReadCost max) {
     return read(query, (reader, keys, now) -> reader.read(query, keys, now, max));
   }
 
   @Override
   public RangeScan scan(RangeQuery query, long heldBytesMax) {
     while (true) {
-      Published now = published;
+      PublishedKvState now = published;
       requireReadable(query.revision(), now);
       StateStore.View view = store.view();
       try {
@@ -193,7 +196,8 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  private RangeScan scan(RangeQuery query, long heldBytesMax, Published now, StateStore.View view) {
+  private RangeScan scan(
+      RangeQuery query, long heldBytesMax, PublishedKvState now, StateStore.View view) {
     boolean current = query.revision() <= 0 || query.revision() == now.revision();
     KeysAt keys = current ? new KeysAt.OfTree(now.keys()) : historicalKeys(view, query, now);
     return new RangeReader(revision -> history.read(view, revision), pages)
@@ -223,13 +227,13 @@ public final class MvccStore implements KvReads, KvWrites {
 
   private <T> T read(RangeQuery query, Reading<T> reading) {
     while (true) {
-      Published now = published;
+      PublishedKvState now = published;
       requireReadable(query.revision(), now);
       try {
         return query.revision() <= 0 || query.revision() == now.revision()
             ? reading.read(currentReader, new KeysAt.OfTree(now.keys()), now.revision())
             : readHistorical(query, now, reading);
-      } catch (Overtaken e) {
+      } catch (CompactedDuringRead e) {
         // If this state was compacted during the read, retry with the newer one. Otherwise the
         // missing record means that the store is corrupt.
         if (published.compacted() <= now.revision()) {
@@ -240,7 +244,7 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  private <T> T readHistorical(RangeQuery query, Published now, Reading<T> reading) {
+  private <T> T readHistorical(RangeQuery query, PublishedKvState now, Reading<T> reading) {
     try (StateStore.View view = store.view()) {
       // A compaction is published before its records are deleted. So if this check passes, the view
       // contains the revision.
@@ -250,7 +254,7 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  private KeysAt historicalKeys(StateStore.View view, RangeQuery query, Published now) {
+  private KeysAt historicalKeys(StateStore.View view, RangeQuery query, PublishedKvState now) {
     KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
     KeyTree then =
         recent.isCheaperThanIndex(span, query.revision(), now)
@@ -274,19 +278,19 @@ public final class MvccStore implements KvReads, KvWrites {
   private KeyValue currentValue(Revision revision) {
     KeyValue found = history.find(revision);
     if (found == null) {
-      throw new Overtaken();
+      throw new CompactedDuringRead();
     }
     return found;
   }
 
-  private static void requireReadable(long revision, Published now) {
+  private static void requireReadable(long revision, PublishedKvState now) {
     if (revision > now.revision()) {
       throw new RevisionInFuture(revision, now.revision());
     }
     requireNotCompacted(revision, now);
   }
 
-  private static void requireNotCompacted(long revision, Published now) {
+  private static void requireNotCompacted(long revision, PublishedKvState now) {
     if (revision > 0 && revision < now.compacted()) {
       throw new RevisionCompacted(revision, now.compacted());
     }
@@ -297,7 +301,7 @@ public final class MvccStore implements KvReads, KvWrites {
   /// @param fromRevision the first revision; the cursor is empty if it is above the current one
   /// @throws RevisionCompacted if it is below the compacted revision
   public ChangeCursor changesFrom(long fromRevision) {
-    Published now = published;
+    PublishedKvState now = published;
     StateStore.View view = store.view();
     try {
       requireNotCompacted(Math.max(1, fromRevision), published);
@@ -313,9 +317,9 @@ public final class MvccStore implements KvReads, KvWrites {
   /// @param revision the last revision to hash; 0 for the current one
   /// @throws RevisionCompacted if it is below the compacted revision
   /// @throws RevisionInFuture if it is above the current revision
-  public HashAnswer hash(long revision) {
+  public KvHashResult hash(long revision) {
     while (true) {
-      Published now = published;
+      PublishedKvState now = published;
       try (StateStore.View view = store.view()) {
         if (published.compacted() != now.compacted()) {
           continue; // a concurrent compaction may have removed records that the hash needs
@@ -326,7 +330,7 @@ public final class MvccStore implements KvReads, KvWrites {
         requireNotCompacted(revision, now);
         long hashRevision = revision <= 0 ? now.revision() : revision;
         int hash = new KvHash(view, now, hashRevision).compute();
-        return new HashAnswer(hash, now.compacted(), hashRevision, now.revision());
+        return new KvHashResult(hash, now.compacted(), hashRevision, now.revision());
       }
     }
   }
@@ -337,7 +341,7 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public WriteTxn beginChunked(StateStore.Batch batch, PieceWriter chunkWriter) {
+  public WriteTxn beginChunked(StateStore.Batch batch, TxnChunkWriter chunkWriter) {
     return working.begin(batch, chunkWriter);
   }
 
@@ -390,10 +394,10 @@ public final class MvccStore implements KvReads, KvWrites {
 
   /// Signals that compaction deleted a record during a read. It is used for control flow, so it has
   /// no stack trace.
-  private static final class Overtaken extends RuntimeException {
+  private static final class CompactedDuringRead extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    Overtaken() {
+    CompactedDuringRead() {
       super("the revision was compacted during the read", null, false, false);
     }
   }

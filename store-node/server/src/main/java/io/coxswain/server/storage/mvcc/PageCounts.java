@@ -13,9 +13,9 @@ final class PageCounts {
   private static final int PAGES_MAX = 256;
   private static final int KEY_BYTES_MAX = 2048;
 
-  private final SequencedMap<Rest, Long> counts = new LinkedHashMap<>();
+  private final SequencedMap<RemainingRange, Long> counts = new LinkedHashMap<>();
 
-  private record Rest(long revision, ByteString from, ByteString rangeEnd) {}
+  private record RemainingRange(long revision, ByteString from, ByteString rangeEnd) {}
 
   /// @param current the revision to use if the query specifies none
   KnownCounts forQuery(RangeQuery query, long current) {
@@ -34,7 +34,7 @@ final class PageCounts {
   }
 
   private synchronized OptionalLong get(long revision, byte[] from, ByteString rangeEnd) {
-    Long count = counts.get(new Rest(revision, ByteString.copyFrom(from), rangeEnd));
+    Long count = counts.get(new RemainingRange(revision, ByteString.copyFrom(from), rangeEnd));
     return count == null ? OptionalLong.empty() : OptionalLong.of(count);
   }
 
@@ -42,7 +42,7 @@ final class PageCounts {
     if (from.length + rangeEnd.size() <= KEY_BYTES_MAX) {
       // Copy the key, so that the cache does not retain the request buffer.
       ByteString end = ByteString.copyFrom(rangeEnd.asReadOnlyByteBuffer());
-      counts.putLast(new Rest(revision, ByteString.copyFrom(from), end), count);
+      counts.putLast(new RemainingRange(revision, ByteString.copyFrom(from), end), count);
       if (counts.size() > PAGES_MAX) {
         counts.pollFirstEntry();
       }

@@ -26,15 +26,15 @@ final class RangeReader {
   }
 
   /// @param revision the store's current revision, for the header
-  /// @throws KvReads.AnswerTooLarge if the cost exceeds `max`. This is detected before any value is
+  /// @throws KvReads.ReadCostExceeded if the cost exceeds `max`. This is detected before any value is
   ///     read, unless the query sorts by value
-  RangeAnswer read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
+  KvRangeResult read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
     Search search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
     if (!search.step(max.nanos())) {
-      throw new KvReads.AnswerTooLarge();
+      throw new KvReads.ReadCostExceeded();
     }
-    return new RangeAnswer(revision, selection.keyValues(), selection.hasMore(), search.count());
+    return new KvRangeResult(revision, selection.keyValues(), selection.hasMore(), search.count());
   }
 
   /// Starts an incremental read of a result of any size.
@@ -61,7 +61,7 @@ final class RangeReader {
     Selection selection = new Selection(query, max.bytes(), values);
     Search search = newSearch(query, keys, selection, KnownCounts.NONE);
     if (!search.step(max.nanos())) {
-      throw new KvReads.AnswerTooLarge();
+      throw new KvReads.ReadCostExceeded();
     }
     return new ReadCost(selection.peakBytes(), search.spentNanos());
   }

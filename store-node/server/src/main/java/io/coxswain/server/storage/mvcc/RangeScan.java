@@ -39,7 +39,7 @@ public final class RangeScan implements Scan {
   /// Searches for the keys of the result, for at most a few milliseconds.
   ///
   /// @return whether the search is complete; if not, call this method again
-  /// @throws KvReads.AnswerTooLarge if sorting exceeds its memory limit
+  /// @throws KvReads.ReadCostExceeded if sorting exceeds its memory limit
   /// @throws StateReplaced if the scan is closed
   public synchronized boolean prepare() {
     if (closed) {

@@ -35,10 +35,10 @@ final class RecentTrees {
 
   private final History history;
   private final IndexBytes index;
-  private volatile @Nullable Kept cached;
+  private volatile @Nullable CachedKeyTree cached;
 
   /// @param replacedMax the tree is evicted when [IndexBytes#replacedBytes()] exceeds this value
-  private record Kept(long revision, KeyTree keys, long replacedMax) {}
+  private record CachedKeyTree(long revision, KeyTree keys, long replacedMax) {}
 
   /// The newest revision whose reconstruction exceeded a limit. No older revision is tried.
   private volatile long tooCostlyRevision;
@@ -49,8 +49,8 @@ final class RecentTrees {
   }
 
   /// Whether reconstructing the tree is cheaper than scanning the range in the key index on disk.
-  boolean isCheaperThanIndex(KeyRange span, long revision, Published now) {
-    Kept last = cached;
+  boolean isCheaperThanIndex(KeyRange span, long revision, PublishedKvState now) {
+    CachedKeyTree last = cached;
     long back = now.revision() - revision;
     return back <= REVISIONS_BACK_MAX
         && revision > tooCostlyRevision
@@ -60,12 +60,12 @@ final class RecentTrees {
   /// Returns the tree of an older revision, or null if that would exceed the memory or time limit.
   ///
   /// @param view must contain the history from `revision` to the revision of `now`
-  @Nullable KeyTree treeAt(StateStore.View view, long revision, Published now) {
-    Kept last = cached;
+  @Nullable KeyTree treeAt(StateStore.View view, long revision, PublishedKvState now) {
+    CachedKeyTree last = cached;
     if (last != null && last.revision == revision) {
       return last.keys;
     }
-    Kept reconstructed = reconstruct(view, revision, now);
+    CachedKeyTree reconstructed = reconstruct(view, revision, now);
     if (reconstructed == null) {
       tooCostlyRevision = Math.max(tooCostlyRevision, revision);
       return null;
@@ -76,7 +76,7 @@ final class RecentTrees {
 
   /// Evicts the cached tree if it is too old or retains too much memory.
   void evictIfStale(long revision) {
-    Kept last = cached;
+    CachedKeyTree last = cached;
     if (last != null
         && (revision - last.revision > REVISIONS_BACK_MAX
             || index.replacedBytes() > last.replacedMax)) {
@@ -84,7 +84,8 @@ final class RecentTrees {
     }
   }
 
-  private @Nullable Kept reconstruct(StateStore.View view, long revision, Published now) {
+  private @Nullable CachedKeyTree reconstruct(
+      StateStore.View view, long revision, PublishedKvState now) {
     long replacedBefore = index.replacedBytes();
     long bytesLeft = BYTES_BACK_MAX;
     KeyTreeEditor editor = new KeyTreeEditor(now.keys());
@@ -112,11 +113,12 @@ final class RecentTrees {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the history", e);
     }
-    return new Kept(revision, editor.snapshot(), replacedBefore + bytesLeft);
+    return new CachedKeyTree(revision, editor.snapshot(), replacedBefore + bytesLeft);
   }
 
   /// @return the estimated time spent, as in [ReadCost#nanos()]
-  private long revertKey(KeyTreeEditor editor, StateStore.View view, byte[] key, Revision previous) {
+  private long revertKey(
+      KeyTreeEditor editor, StateStore.View view, byte[] key, Revision previous) {
     if (previous.equals(Revision.NONE)) {
       editor.remove(key);
       return 0;

@@ -6,7 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.storage.mvcc.KeysAt.Row;
-import io.coxswain.server.storage.mvcc.KvReads.AnswerTooLarge;
+import io.coxswain.server.storage.mvcc.KvReads.ReadCostExceeded;
 import io.coxswain.server.storage.mvcc.RangeQuery.Filters;
 import io.coxswain.server.storage.mvcc.RangeQuery.Order;
 import io.coxswain.server.storage.mvcc.RangeQuery.Target;
@@ -38,12 +38,12 @@ final class Selection {
   private final boolean byValue;
   private final boolean limitBeforeSort;
   private final long limit;
-  private final List<Chosen> inOrder = new ArrayList<>();
+  private final List<SelectedRow> inOrder = new ArrayList<>();
 
   /// The selected rows, with the one that sorts last at the head. Null for ascending key order.
-  private final @Nullable PriorityQueue<Chosen> worstFirst;
+  private final @Nullable PriorityQueue<SelectedRow> worstFirst;
 
-  private final Comparator<Chosen> order;
+  private final Comparator<SelectedRow> order;
   private long matching;
   private long bytes;
   private long peakBytes;
@@ -55,7 +55,7 @@ final class Selection {
   private long messageBytes;
 
   /// @param value null unless the query sorts by value
-  private record Chosen(long position, Row row, @Nullable KeyValue value) {}
+  private record SelectedRow(long position, Row row, @Nullable KeyValue value) {}
 
   /// Creates a selection for a result that is built entirely in memory.
   ///
@@ -83,21 +83,22 @@ final class Selection {
   /// Creates a selection for a result that is streamed.
   ///
   /// @param bytesMax the memory limit for sorting
-  static Selection forStreaming(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
+  static Selection forStreaming(
+      RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
     return new Selection(query, bytesMax, values, true);
   }
 
   /// Adds the next key of the range to the result, if the filters and the limit allow it.
   ///
   /// @return whether later keys can still affect the result
-  /// @throws AnswerTooLarge if the selected rows exceed the memory limit
+  /// @throws ReadCostExceeded if the selected rows exceed the memory limit
   boolean offer(Row row) {
     if (!matches(query.filters(), row.meta())) {
       return true;
     }
     long position = matching++;
     if (worstFirst == null) {
-      Chosen next = new Chosen(position, row, null);
+      SelectedRow next = new SelectedRow(position, row, null);
       if (position < limit && streaming) {
         messageBytes += serializedBytesOf(next);
       } else if (position < limit) {
@@ -106,18 +107,18 @@ final class Selection {
       }
     } else {
       offerToHeap(
-          new Chosen(position, row, byValue ? values.apply(row.meta().modRevision()) : null),
+          new SelectedRow(position, row, byValue ? values.apply(row.meta().modRevision()) : null),
           worstFirst);
     }
     return !limitBeforeSort || matching <= limit;
   }
 
-  private void offerToHeap(Chosen candidate, PriorityQueue<Chosen> chosen) {
+  private void offerToHeap(SelectedRow candidate, PriorityQueue<SelectedRow> chosen) {
     if (chosen.size() == limit) {
       if (order.compare(candidate, chosen.element()) >= 0) {
         return;
       }
-      Chosen last = chosen.remove();
+      SelectedRow last = chosen.remove();
       bytes -= sizeOf(last.row);
       messageBytes -= streaming ? serializedBytesOf(last) : 0;
     }
@@ -126,11 +127,11 @@ final class Selection {
     chosen.add(candidate);
   }
 
-  private void reserveMemory(Chosen next) {
+  private void reserveMemory(SelectedRow next) {
     bytes += sizeOf(next.row);
     peakBytes = Math.max(peakBytes, bytes);
     if (bytes > bytesMax) {
-      throw new AnswerTooLarge();
+      throw new ReadCostExceeded();
     }
   }
 
@@ -142,7 +143,7 @@ final class Selection {
   }
 
   /// Returns the size of a row in the serialized response.
-  private long serializedBytesOf(Chosen chosen) {
+  private long serializedBytesOf(SelectedRow chosen) {
     int length =
         query.keysOnly() ? keyValue(chosen).getSerializedSize() : chosen.row.meta().storedBytes();
     return CodedOutputStream.computeTagSize(RangeResponse.KVS_FIELD_NUMBER)
@@ -185,12 +186,12 @@ final class Selection {
   /// @param resumeKeys see [Search#resumeKeys()]
   Iterator<KeyValue> iterator(KeysAt keys, Queue<byte[]> resumeKeys) {
     return worstFirst == null
-        ? new InKeyOrder(query, keys, Math.min(matching, limit), resumeKeys, values)
+        ? new KeyOrderIterator(query, keys, Math.min(matching, limit), resumeKeys, values)
         : selectedRows().map(this::keyValue).iterator();
   }
 
-  private Stream<Chosen> selectedRows() {
-    List<Chosen> chosen = inOrder;
+  private Stream<SelectedRow> selectedRows() {
+    List<SelectedRow> chosen = inOrder;
     if (worstFirst != null) {
       chosen = new ArrayList<>(worstFirst);
       chosen.sort(order);
@@ -198,7 +199,7 @@ final class Selection {
     return chosen.stream();
   }
 
-  private KeyValue keyValue(Chosen chosen) {
+  private KeyValue keyValue(SelectedRow chosen) {
     if (chosen.value != null) {
       return query.keysOnly() ? chosen.value.toBuilder().clearValue().build() : chosen.value;
     }
@@ -232,10 +233,10 @@ final class Selection {
   }
 
   /// Returns the query's sort order, with ties broken by key order.
-  private static Comparator<Chosen> comparatorFor(RangeQuery query) {
-    Comparator<Chosen> ascending =
+  private static Comparator<SelectedRow> comparatorFor(RangeQuery query) {
+    Comparator<SelectedRow> ascending =
         switch (query.target()) {
-          case KEY -> Comparator.comparingLong(Chosen::position);
+          case KEY -> Comparator.comparingLong(SelectedRow::position);
           case VERSION -> Comparator.comparingLong(each -> each.row.meta().version());
           case CREATE -> Comparator.comparingLong(each -> each.row.meta().createRevision());
           case MOD -> Comparator.comparingLong(each -> each.row.meta().modRevision().main());
@@ -245,6 +246,6 @@ final class Selection {
                   ByteString.unsignedLexicographicalComparator());
         };
     return (query.order() == Order.DESCENDING ? ascending.reversed() : ascending)
-        .thenComparingLong(Chosen::position);
+        .thenComparingLong(SelectedRow::position);
   }
 }

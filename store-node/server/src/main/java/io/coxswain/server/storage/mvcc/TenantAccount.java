@@ -161,7 +161,8 @@ final class TenantAccount {
   }
 
   TenantSpace.Usage usage() {
-    return new TenantSpace.Usage(keys, keyMemory, liveBytes, total - compactedTotal, isCountingHistory());
+    return new TenantSpace.Usage(
+        keys, keyMemory, liveBytes, total - compactedTotal, isCountingHistory());
   }
 
   void publish() {

@@ -73,7 +73,9 @@ public final class TenantAccounts {
         if (reached == 0) {
           tenants.forEach(stored -> TenantRecords.put(batch, stored));
         }
-        reached = restored.countSupersededBytes(reached, (account, revision) -> revision <= account.lastCountedRevision());
+        reached =
+            restored.countSupersededBytes(
+                reached, (account, revision) -> revision <= account.lastCountedRevision());
         restored.writeTotals(batch);
         store.write(batch);
       }
@@ -130,8 +132,11 @@ public final class TenantAccounts {
     if (counting.isEmpty()) {
       return;
     }
-    long after = counting.stream().mapToLong(TenantAccount::lastCountedRevision).min().orElseThrow();
-    long reached = countSupersededBytes(after, (account, revision) -> revision > account.lastCountedRevision());
+    long after =
+        counting.stream().mapToLong(TenantAccount::lastCountedRevision).min().orElseThrow();
+    long reached =
+        countSupersededBytes(
+            after, (account, revision) -> revision > account.lastCountedRevision());
     for (TenantAccount account : counting) {
       account.advanceCountedRevision(reached, counters.get().revision());
       TenantRecords.put(batch, account.toStoredTenant());

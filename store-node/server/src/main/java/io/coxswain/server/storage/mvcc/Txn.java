@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The implementation of [WriteTxn]. At most one is open at a time.
 final class Txn implements WriteTxn {
-  private final Working working;
-  private final @Nullable PieceWriter chunkWriter;
+  private final MutableKvState working;
+  private final @Nullable TxnChunkWriter chunkWriter;
   private final long startRevision;
 
   /// The changes that have not been written in a chunk.
@@ -28,7 +28,7 @@ final class Txn implements WriteTxn {
   private boolean ended;
 
   /// @param chunkWriter null to keep the whole transaction in memory
-  Txn(Working working, StateStore.Batch batch, @Nullable PieceWriter chunkWriter) {
+  Txn(MutableKvState working, StateStore.Batch batch, @Nullable TxnChunkWriter chunkWriter) {
     this.working = working;
     this.batch = batch;
     this.chunkWriter = chunkWriter;
@@ -64,7 +64,7 @@ final class Txn implements WriteTxn {
   }
 
   @Override
-  public RangeAnswer range(RangeQuery query) {
+  public KvRangeResult range(RangeQuery query) {
     checkReadable(Math.max(0, query.revision()));
     return working.read(
         query.revision(),
@@ -152,7 +152,8 @@ final class Txn implements WriteTxn {
     Revision revision = nextRevision();
     ByteString key = UnsafeByteOperations.unsafeWrap(row.key());
     KeyValue stored = KeyValue.newBuilder().setKey(key).build();
-    writeRecord(row.key(), row.meta(), KeyMeta.tombstone(revision, stored.getSerializedSize()), stored);
+    writeRecord(
+        row.key(), row.meta(), KeyMeta.tombstone(revision, stored.getSerializedSize()), stored);
     working.keys().remove(row.key());
     working.indexBytes().remove(row.key());
     KeyValue eventKeyValue = stored.toBuilder().setModRevision(revision.main()).build();
@@ -192,7 +193,10 @@ final class Txn implements WriteTxn {
     working.setCounters(counters);
     working
         .pendingChanges()
-        .add(new Pending.Entry(meta.modRevision(), key, before, counters.supersededBytes()), stored);
+        .add(
+            new UnpublishedChanges.Entry(
+                meta.modRevision(), key, before, counters.supersededBytes()),
+            stored);
   }
 
   private Change newChange(
@@ -210,7 +214,8 @@ final class Txn implements WriteTxn {
     }
     KeyValue inMemory = previous.orElse(working.pendingChanges().value(before.modRevision()));
     return inMemory == null
-        ? new Change(revision, delete, eventKeyValue, before, 0, previousValueLoader(eventKeyValue, before))
+        ? new Change(
+            revision, delete, eventKeyValue, before, 0, previousValueLoader(eventKeyValue, before))
         : new Change(
             revision,
             delete,
@@ -224,7 +229,8 @@ final class Txn implements WriteTxn {
     // The lambda must not capture this transaction, which would retain all of its changes.
     History history = working.history();
     return () ->
-        history.previousKeyValue(eventKeyValue.getKey(), eventKeyValue.getModRevision(), before.modRevision());
+        history.previousKeyValue(
+            eventKeyValue.getKey(), eventKeyValue.getModRevision(), before.modRevision());
   }
 
   private Optional<KeyValue> valueOf(@Nullable KeyMeta meta) {

@@ -11,7 +11,7 @@ import io.coxswain.server.storage.mvcc.index.Varints;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Undoes the chunks that a [PieceWriter] wrote before a crash. It deletes all records above the
+/// Undoes the chunks that a [TxnChunkWriter] wrote before a crash. It deletes all records above the
 /// store's revision, and reattaches their keys to their leases.
 final class UnfinishedTxn {
   private UnfinishedTxn() {}

@@ -33,11 +33,11 @@ public interface WriteTxn {
   Optional<KeyValue> get(ByteString key);
 
   /// Reads a range, including this transaction's changes. The result's revision is [#revision()].
-  RangeAnswer range(RangeQuery query);
+  KvRangeResult range(RangeQuery query);
 
   /// Computes the cost of a range read.
   ///
-  /// @throws KvReads.AnswerTooLarge if the cost exceeds `max`
+  /// @throws KvReads.ReadCostExceeded if the cost exceeds `max`
   ReadCost estimateCost(RangeQuery query, ReadCost max);
 
   /// Passes the key-values of a range to the visitor in key order, until it returns false. The
@@ -61,7 +61,7 @@ public interface WriteTxn {
 
   /// Ends the transaction.
   ///
-  /// @return its changes in order, except those already passed to the [PieceWriter]
+  /// @return its changes in order, except those already passed to the [TxnChunkWriter]
   List<Change> end();
 
   /// The result of a deletion.

@@ -40,7 +40,7 @@ final class RocksStateStore implements StateStore {
   private final List<AutoCloseable> owned;
   private final ReadOptions readOptions = new ReadOptions();
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
-  private final UserCount users = new UserCount();
+  private final DbReferenceCount users = new DbReferenceCount();
 
   /// The options of a manual compaction. [#close()] also uses them to cancel a running one.
   private final CompactRangeOptions manualCompaction =
@@ -150,7 +150,7 @@ final class RocksStateStore implements StateStore {
     return db;
   }
 
-  UserCount referenceCount() {
+  DbReferenceCount referenceCount() {
     return users;
   }
 
@@ -177,7 +177,8 @@ final class RocksStateStore implements StateStore {
     try {
       return db.get(familyHandle(family), readOptions, key);
     } catch (RocksDBException e) {
-      return retryRead("read from " + family, e, () -> db.get(familyHandle(family), readOptions, key));
+      return retryRead(
+          "read from " + family, e, () -> db.get(familyHandle(family), readOptions, key));
     } finally {
       users.release();
     }

@@ -54,7 +54,8 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     }
     StateStore.Damaged damage = damagedDirectories.get(directory);
     RocksStateStore store =
-        RocksStateStore.open(root, path, newTuning(damage == null && hasSpaceForAnyCompaction(path)));
+        RocksStateStore.open(
+            root, path, newTuning(damage == null && hasSpaceForAnyCompaction(path)));
     if (damage != null) {
       store.markDamaged(damage);
     }

@@ -30,7 +30,9 @@ final class RocksView implements View {
       return store.db().get(store.familyHandle(family), readOptions, key);
     } catch (RocksDBException e) {
       return store.retryRead(
-          "read from " + family, e, () -> store.db().get(store.familyHandle(family), readOptions, key));
+          "read from " + family,
+          e,
+          () -> store.db().get(store.familyHandle(family), readOptions, key));
     }
   }
 

@@ -26,7 +26,7 @@ final class EntryReader implements Closeable {
   }
 
   /// Reads entries starting at index `from`, up to `bytesMax` in total but at least one.
-  List<Entry> read(EntryPlaces locations, long from, long bytesMax) throws IOException {
+  List<Entry> read(EntryLocations locations, long from, long bytesMax) throws IOException {
     List<Entry> entries = new ArrayList<>();
     long bytes = 0;
     for (long index = from; index <= locations.lastIndex(); index++) {
@@ -40,7 +40,7 @@ final class EntryReader implements Closeable {
     return entries;
   }
 
-  private Entry read(EntryPlaces.Place location, long index) throws IOException {
+  private Entry read(EntryLocations.RecordLocation location, long index) throws IOException {
     Segment segment = openSegment(location.sequence());
     String path = segment.name().pathIn(directory);
     if (!(segment.input().readFrame(location.offset())

@@ -35,7 +35,7 @@ final class LogContents {
   private static final long TAIL_BYTES_MAX = 8 << 20;
 
   private final long catchUpEntries;
-  private final EntryPlaces entryLocations = new EntryPlaces();
+  private final EntryLocations entryLocations = new EntryLocations();
   private EntryBuffer entries = new EntryBuffer(0, 0);
   private @Nullable LogIdentity identity;
   private HardState hardState = HardState.INITIAL;
@@ -68,11 +68,11 @@ final class LogContents {
     return recordsInSegment >= 2;
   }
 
-  EntryPlaces entryLocations() {
+  EntryLocations entryLocations() {
     return entryLocations;
   }
 
-  void replay(LogRecord record, EntryPlaces.Place location) throws Contradiction {
+  void replay(LogRecord record, EntryLocations.RecordLocation location) throws Contradiction {
     int number = recordsInSegment++;
     require(
         (number == 0) == (record.type() == RecordType.CRC),
@@ -165,7 +165,8 @@ final class LogContents {
     return decode(raw.getTerm(), raw.getIndex(), raw.getType(), raw.getData().toByteArray());
   }
 
-  private void replayEntry(Entry entry, EntryPlaces.Place location) throws Contradiction {
+  private void replayEntry(Entry entry, EntryLocations.RecordLocation location)
+      throws Contradiction {
     long index = entry.index();
     boolean afterSnapshot = snapshot == null || index > snapshot.index();
     require(afterSnapshot, "entry %d follows a snapshot that already covers it", index);

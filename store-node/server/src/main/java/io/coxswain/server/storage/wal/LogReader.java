@@ -46,7 +46,7 @@ final class LogReader {
       long offset,
       int crc,
       long snapshotSequence,
-      EntryPlaces entryLocations) {}
+      EntryLocations entryLocations) {}
 
   /// @throws StoreFault `LOG_DAMAGED`
   End read() throws IOException {
@@ -99,7 +99,7 @@ final class LogReader {
       }
       first = false;
       try {
-        contents.replay(record, new EntryPlaces.Place(sequence, offset, before));
+        contents.replay(record, new EntryLocations.RecordLocation(sequence, offset, before));
       } catch (LogContents.Contradiction contradiction) {
         throw LogDamage.atOffset(path, offset, contradiction.getMessage(), contradiction);
       }

@@ -34,7 +34,7 @@ public final class WriteAheadLog implements Closeable {
   private final LogIdentity identity;
   private final ArrayDeque<SegmentName> segments;
   private final SegmentOutput output;
-  private final EntryPlaces entryLocations;
+  private final EntryLocations entryLocations;
   private Disk.File tail;
   private HardState hardState;
 
@@ -167,7 +167,8 @@ public final class WriteAheadLog implements Closeable {
     for (Entry entry : entries) {
       entryLocations.put(
           entry.index(),
-          new EntryPlaces.Place(segments.getLast().sequence(), output.offset(), output.crc()));
+          new EntryLocations.RecordLocation(
+              segments.getLast().sequence(), output.offset(), output.crc()));
       runOrFault("Appending to", () -> output.writeEntry(entry));
       lastIndex = entry.index();
       unsynced = true;

@@ -92,8 +92,8 @@ class FlagPageTest {
     """
         .formatted(
             served(),
-            unserved(UnsupportedFlags.Unserved.Ignored.class),
-            unserved(UnsupportedFlags.Unserved.Refused.class),
+            unserved(UnsupportedFlags.FlagHandling.Ignored.class),
+            unserved(UnsupportedFlags.FlagHandling.Refused.class),
             gates(true),
             gates(false));
   }

@@ -30,7 +30,7 @@ class ThreadLanesTest {
             failure.set(thrown);
             failed.countDown();
           },
-          ThreadLanes.Afterwards.NONE);
+          ThreadLanes.CallerScheduler.NONE);
 
   @AfterEach
   void stop() {

@@ -35,7 +35,7 @@ import io.coxswain.server.statemachine.apply.ReplicatedState;
 import io.coxswain.server.statemachine.apply.StandbyGate;
 import io.coxswain.server.statemachine.auth.AuthReads;
 import io.coxswain.server.statemachine.auth.StoredAuth;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import io.coxswain.server.storage.mvcc.MvccStore;
 import io.coxswain.server.storage.mvcc.TenantSpace;
 import java.io.IOException;
@@ -307,7 +307,7 @@ class RestoreTest {
   }
 
   /// The hash of the state that a member finds.
-  private HashAnswer start() throws IOException, InterruptedException {
+  private KvHashResult start() throws IOException, InterruptedException {
     Bootstrap bootstrap =
         new Bootstrap(disk, config().member(), random, new UrlComparison(Optional::of));
     long index =

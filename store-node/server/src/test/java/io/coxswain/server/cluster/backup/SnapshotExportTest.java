@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.storage.mvcc.ChangeCursor;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +31,7 @@ class SnapshotExportTest {
   void aSnapshotIsTheStateWhenItBeganAndLivesOnAsThatDoes(long seed) throws IOException {
     Random random = new Random(seed);
     source.change(random, random.nextInt(600), 1 << random.nextInt(15));
-    HashAnswer then = source.kv.hash(0);
+    KvHashResult then = source.kv.hash(0);
     long bytesThen = source.kv.logicalBytes();
     ExportedStore.Client slow = source.ask(1);
     source.change(new Random(~seed), 300, 100);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BootstrapTest {
-  private static final Bootstrap.Census UNASKED =
+  private static final Bootstrap.ClusterFinder UNASKED =
       addresses -> {
         throw new AssertionError("nobody is to be asked, but " + addresses + " were");
       };

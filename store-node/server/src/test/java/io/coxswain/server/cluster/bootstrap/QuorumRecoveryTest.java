@@ -89,7 +89,8 @@ class QuorumRecoveryTest {
   private void startAs(String name) throws IOException {
     QuorumRecovery recovery = recovery();
     recovery.recover(Recovery.NONE);
-    recovery.applyQuorumSurvivorsFlag(new QuorumSurvivors(Map.of(genesis.clusterId(), "a", 5L, "b")), name);
+    recovery.applyQuorumSurvivorsFlag(
+        new QuorumSurvivors(Map.of(genesis.clusterId(), "a", 5L, "b")), name);
   }
 
   private RecoveredLog log() throws IOException {

@@ -41,7 +41,8 @@ class RevertGuardTest {
   })
   void comparesWhatAPeerRemembers(long peer, long boot, long index, boolean reverted, String why) {
     open();
-    guard.checkPeerReport(peer, AppliedProgress.newBuilder().setBootId(boot).setIndex(index).build());
+    guard.checkPeerReport(
+        peer, AppliedProgress.newBuilder().setBootId(boot).setIndex(index).build());
     assertThat(faults).as(why).hasSize(reverted ? 1 : 0);
   }
 

@@ -38,7 +38,7 @@ final class StoredState {
         new AppliedState(
             ModelStateStore.on(disk, random),
             new StateDirectory(disk).recoverCurrent(0),
-            new ReplicatedState.Neighbours(
+            new ReplicatedState.StateMachineDependencies(
                 new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
                 nobody,
                 WorkObserver.NONE,

@@ -27,7 +27,7 @@ class LeaderCallsTest {
   }
 
   private void elect(long leader) {
-    leaders.publish(new LeaderFeed.Lead(leader, leaders.latest().term() + 1));
+    leaders.publish(new LeaderFeed.PublishedLeader(leader, leaders.latest().term() + 1));
   }
 
   @Test

@@ -20,7 +20,7 @@ import io.coxswain.server.statemachine.contract.Membership.Change;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ class CorruptionCheckerTest {
 
   private final FakeClock clock = new FakeClock();
   private final Crank<CorruptionChecker.Event> crank = new Crank<>(clock, 10);
-  private final Map<Long, HashAnswer> answers = new HashMap<>();
+  private final Map<Long, KvHashResult> answers = new HashMap<>();
   private final List<AlarmMember> alarms = new ArrayList<>();
 
   /// Up to which revision a comparison was made, each time.
@@ -74,15 +74,15 @@ class CorruptionCheckerTest {
             clock));
   }
 
-  private CompletableFuture<HashAnswer> hash(long revision) {
+  private CompletableFuture<KvHashResult> hash(long revision) {
     compared.add(revision);
     return readable
         ? CompletableFuture.completedFuture(answer(HASH, revision))
         : CompletableFuture.failedFuture(new RequestFailed(WireError.COMPACTED));
   }
 
-  private HashAnswer answer(int hash, long revision) {
-    return new HashAnswer(hash, compactRevision, revision, 100);
+  private KvHashResult answer(int hash, long revision) {
+    return new KvHashResult(hash, compactRevision, revision, 100);
   }
 
   private CompletableFuture<Proposals.Applied> propose(
@@ -137,7 +137,8 @@ class CorruptionCheckerTest {
       case "other" -> answers.put(member, answer(HASH + 1, compactRevision));
       case "another" -> answers.put(member, answer(HASH + 2, compactRevision));
       case "elsewhere" ->
-          answers.put(member, new HashAnswer(HASH + 3, compactRevision + 5, compactRevision, 100));
+          answers.put(
+              member, new KvHashResult(HASH + 3, compactRevision + 5, compactRevision, 100));
       default -> answers.remove(member);
     }
   }
@@ -216,8 +217,8 @@ class CorruptionCheckerTest {
     }
 
     @Override
-    public CompletableFuture<HashAnswer> requestHash(long member, long revision, Duration own) {
-      HashAnswer found = answers.get(member);
+    public CompletableFuture<KvHashResult> requestHash(long member, long revision, Duration own) {
+      KvHashResult found = answers.get(member);
       return found == null
           ? CompletableFuture.failedFuture(new RequestFailed(WireError.NO_LEADER))
           : CompletableFuture.completedFuture(found);

@@ -310,7 +310,7 @@ class DiskSpaceMonitorTest {
     assertThat(box.taken()).isEmpty();
     watch.recordWritten(1);
     watch.recordWritten(MARGIN);
-    assertThat(box.taken()).containsExactly(new DiskSpaceMonitor.Event.Look());
+    assertThat(box.taken()).containsExactly(new DiskSpaceMonitor.Event.CheckSpaceNow());
   }
 
   @Test

@@ -2,17 +2,17 @@ package io.coxswain.server.cluster.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// Who is wrong, by what members say of their data.
 class HashComparisonTest {
-  private static final HashAnswer RIGHT = new HashAnswer(1, 5, 10, 10);
-  private static final HashAnswer AHEAD = new HashAnswer(1, 5, 10, 12);
-  private static final HashAnswer WRONG = new HashAnswer(2, 5, 10, 10);
-  private static final HashAnswer OTHERWISE_WRONG = new HashAnswer(3, 5, 10, 10);
-  private static final HashAnswer COMPACTED_FURTHER = new HashAnswer(4, 8, 10, 10);
+  private static final KvHashResult RIGHT = new KvHashResult(1, 5, 10, 10);
+  private static final KvHashResult AHEAD = new KvHashResult(1, 5, 10, 12);
+  private static final KvHashResult WRONG = new KvHashResult(2, 5, 10, 10);
+  private static final KvHashResult OTHERWISE_WRONG = new KvHashResult(3, 5, 10, 10);
+  private static final KvHashResult COMPACTED_FURTHER = new KvHashResult(4, 8, 10, 10);
 
   @Test
   void equalHashesAccuseNobody() {

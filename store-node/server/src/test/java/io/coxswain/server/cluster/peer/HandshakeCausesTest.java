@@ -130,7 +130,8 @@ class HandshakeCausesTest {
     Server server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                GrpcConnection.credentialsWithHandler(grpc -> security.firstHandler(grpc.grpcHandler())))
+                GrpcConnection.credentialsWithHandler(
+                    grpc -> security.firstHandler(grpc.grpcHandler())))
             .build()
             .start();
     servers.add(server);

@@ -147,7 +147,8 @@ class PeerTransportTest {
   void aCallerThatIsNotKnownYetIsAnswered() throws Exception {
     PeerUnderTest away = member(1, 11).listen();
     PeerUnderTest joined = member(2, 22).listen();
-    joined.transport.updateMembers(7, Map.of(1L, List.of(away.address()), 2L, List.of(joined.address())));
+    joined.transport.updateMembers(
+        7, Map.of(1L, List.of(away.address()), 2L, List.of(joined.address())));
     away.await(Happening.Reachable.class);
     assertThat(away.transport.send(append(1, 10))).isTrue();
     joined.await(Happening.Came.class);
@@ -328,11 +329,15 @@ class PeerTransportTest {
     RecallRequest question =
         RecallRequest.newBuilder().setClusterId(CLUSTER).setMemberId(1).build();
     RecallReply reply =
-        one.transport.queryMemberRecord(two.address(), question, PATIENCE).get(30, TimeUnit.SECONDS);
+        one.transport
+            .queryMemberRecord(two.address(), question, PATIENCE)
+            .get(30, TimeUnit.SECONDS);
     assertThat(reply.getMemberId()).isEqualTo(2);
     RecallRequest foreign = question.toBuilder().setClusterId(5).build();
-    assertThatThrownBy(
-            () -> one.transport.queryMemberRecord(two.address(), foreign, PATIENCE).get(30, TimeUnit.SECONDS))
+    assertThatThrownBy(() ->
+            one.transport
+                .queryMemberRecord(two.address(), foreign, PATIENCE)
+                .get(30, TimeUnit.SECONDS))
         .isInstanceOf(ExecutionException.class)
         .satisfies(failure ->
             assertThat(Status.fromThrowable(failure).getCode())

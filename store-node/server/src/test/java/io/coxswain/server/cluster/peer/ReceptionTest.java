@@ -40,9 +40,9 @@ class ReceptionTest {
     two.close();
   }
 
-  private Reception.Signs awaitSigns(Predicate<Reception.Signs> wanted) {
+  private Reception.PeerActivity awaitSigns(Predicate<Reception.PeerActivity> wanted) {
     while (true) {
-      Reception.Signs signs = requireNonNull(two.transport.drainPeerActivity().get(1L));
+      Reception.PeerActivity signs = requireNonNull(two.transport.drainPeerActivity().get(1L));
       if (wanted.test(signs)) {
         return signs;
       }
@@ -59,7 +59,7 @@ class ReceptionTest {
 
     one.transport.broadcast(report);
 
-    Reception.Signs signs = awaitSigns(taken -> taken.report().isPresent());
+    Reception.PeerActivity signs = awaitSigns(taken -> taken.report().isPresent());
     assertThat(signs.report()).contains(report);
     assertThat(signs.appliedIndex()).isEqualTo(42);
     assertThat(signs.refusing()).isFalse();
@@ -75,13 +75,13 @@ class ReceptionTest {
       out.writeInt(greeting.length);
       out.writeInt(~greeting.length);
       out.write(greeting);
-      awaitSigns(Reception.Signs::append);
+      awaitSigns(Reception.PeerActivity::append);
 
       out.writeInt(1 << 20);
       out.writeInt(~(1 << 20));
       for (int part = 0; part < 10; part++) {
         out.write(new byte[100]);
-        assertThat(awaitSigns(Reception.Signs::append).control()).isFalse();
+        assertThat(awaitSigns(Reception.PeerActivity::append).control()).isFalse();
       }
     }
   }

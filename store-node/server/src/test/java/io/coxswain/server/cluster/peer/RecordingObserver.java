@@ -55,12 +55,12 @@ final class RecordingObserver implements LinkObserver {
     final ConcurrentHashMap<String, Long> ended = new ConcurrentHashMap<>();
 
     @Override
-    public void onTransferStarted(Way way, long peer) {
+    public void onTransferStarted(TransferDirection way, long peer) {
       running.incrementAndGet();
     }
 
     @Override
-    public void onTransferEnded(Way way, long peer, boolean whole, long nanos) {
+    public void onTransferEnded(TransferDirection way, long peer, boolean whole, long nanos) {
       running.decrementAndGet();
       ended.merge(
           "%s by/to %d: %s".formatted(way, peer, whole ? "whole" : "broken"), 1L, Long::sum);

@@ -167,7 +167,8 @@ class SnapshotTransferTest {
       throws Exception {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", receiver.port()).usePlaintext().build();
-    StreamObserver<SnapshotChunk> stream = PeerGrpc.newStub(channel).snapshot(new SingleAnswer<>());
+    StreamObserver<SnapshotChunk> stream =
+        PeerGrpc.newStub(channel).snapshot(new UnaryResponse<>());
     stream.onNext(head("f", 10).build());
     stream.onNext(chunk(data(0, 0, "hello").toBuilder()).build());
     channel.shutdownNow();
@@ -276,7 +277,7 @@ class SnapshotTransferTest {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", receiver.port()).usePlaintext().build();
     try {
-      SingleAnswer<SnapshotReply> answer = new SingleAnswer<>();
+      UnaryResponse<SnapshotReply> answer = new UnaryResponse<>();
       StreamObserver<SnapshotChunk> stream = PeerGrpc.newStub(channel).snapshot(answer);
       for (SnapshotChunk.Builder chunk : chunks) {
         stream.onNext(chunk.build());

@@ -8,7 +8,7 @@ import io.coxswain.server.base.platform.SystemClock;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.limits.memory.MemoryPlan;
-import io.coxswain.server.node.Late;
+import io.coxswain.server.node.SetOnce;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
@@ -33,7 +33,7 @@ class AppliedStateTest {
 
   @Test
   void whileASnapshotTakesItsPlaceItSaysSo() throws Exception {
-    Late<AppliedState> state = new Late<>("the state");
+    SetOnce<AppliedState> state = new SetOnce<>("the state");
     List<Boolean> during = new ArrayList<>();
     WatchFeed watchers =
         new Unwatched() {
@@ -56,7 +56,7 @@ class AppliedStateTest {
   /// The space watch asks twice a second, also while a snapshot takes the place of the state.
   @Test
   void whoIsAboutToUseFilesThatAreReplacedGetsTheNext() throws Exception {
-    Late<AppliedState> state = new Late<>("the state");
+    SetOnce<AppliedState> state = new SetOnce<>("the state");
     AtomicBoolean replacesNext = new AtomicBoolean();
     Clock readBeforeACheckpoint =
         new Clock() {
@@ -73,7 +73,7 @@ class AppliedStateTest {
             return 0;
           }
         };
-    var witness = new TimedStateStores.Witness(_ -> {}, _ -> {}, new AtomicLong());
+    var witness = new TimedStateStores.StateStoreObserver(_ -> {}, _ -> {}, new AtomicLong());
     state.set(state(new TimedStateStores(stores, readBeforeACheckpoint, witness), new Unwatched()));
     state.get().checkpoint("after");
     replacesNext.set(true);
@@ -95,7 +95,7 @@ class AppliedStateTest {
     return new AppliedState(
         stores,
         "before",
-        new ReplicatedState.Neighbours(
+        new ReplicatedState.StateMachineDependencies(
             new LeaseStore(() -> {}, MemoryPlan.DEFAULT), watchers, WorkObserver.NONE, Callers.ALL),
         TIMING,
         MemoryPlan.DEFAULT);
@@ -110,7 +110,7 @@ class AppliedStateTest {
         new TimedStateStores(
             stores,
             new SystemClock(),
-            new TimedStateStores.Witness(commits::add, copies::add, open));
+            new TimedStateStores.StateStoreObserver(commits::add, copies::add, open));
     try (StateStore store = timed.open("timed")) {
       try (StateStore.View one = store.view();
           StateStore.View other = store.view()) {

@@ -147,7 +147,7 @@ class LargeEntryMarkerTest {
             }
             index = group.getLast().index();
             marker.onGroupFinished();
-            return group.stream().<Outcome>map(_ -> new Outcome.Silent()).toList();
+            return group.stream().<Outcome>map(_ -> new Outcome.EmptyEntryApplied()).toList();
           }
 
           @Override

@@ -3,7 +3,7 @@ package io.coxswain.server.cluster.timing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.raft.Timing;
-import io.coxswain.server.cluster.timing.TimingFloor.Seen;
+import io.coxswain.server.cluster.timing.TimingFloor.MeasuredDelays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ class TimingFloorTest {
       useHeadersInDisplayName = true)
   void refusesWhatWasSeenNotToWork(
       long election, long pause, long contact, long roundTrip, @Nullable String because) {
-    Seen seen = new Seen(p999(pause), p999(contact), roundTrip * MILLI);
+    MeasuredDelays seen = new MeasuredDelays(p999(pause), p999(contact), roundTrip * MILLI);
     var refusal = TimingFloor.rejectionReason(new Timing(1, 10 * MILLI, election * MILLI, 0), seen);
     if (because == null) {
       assertThat(refusal).isEmpty();

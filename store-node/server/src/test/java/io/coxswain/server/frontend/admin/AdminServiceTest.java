@@ -45,7 +45,7 @@ import io.coxswain.server.statemachine.auth.AuthStore;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.LeaderFeed;
 import io.coxswain.server.statemachine.contract.Membership;
-import io.coxswain.server.statemachine.contract.MembershipMoved;
+import io.coxswain.server.statemachine.contract.StaleMembershipIndex;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -95,7 +95,7 @@ class AdminServiceTest {
 
   @BeforeEach
   void lead() {
-    leaders.publish(new LeaderFeed.Lead(SELF, 7));
+    leaders.publish(new LeaderFeed.PublishedLeader(SELF, 7));
   }
 
   @AfterEach
@@ -188,8 +188,8 @@ class AdminServiceTest {
     Iterator<WatchLeaderResponse> heard =
         admin.watchLeader(WatchLeaderRequest.getDefaultInstance());
     assertThat(heard.next().getLeaderId()).isEqualTo(SELF);
-    leaders.publish(new LeaderFeed.Lead(0, 8));
-    leaders.publish(new LeaderFeed.Lead(OTHER, 8));
+    leaders.publish(new LeaderFeed.PublishedLeader(0, 8));
+    leaders.publish(new LeaderFeed.PublishedLeader(OTHER, 8));
     assertThat(heard.next().getLeaderId()).isZero();
     assertThat(heard.next().getLeaderId()).isEqualTo(OTHER);
   }
@@ -199,7 +199,7 @@ class AdminServiceTest {
     Caught<WatchLeaderRequest, WatchLeaderResponse> client = Caught.byHand();
     AdminGrpc.newStub(channel).watchLeader(WatchLeaderRequest.getDefaultInstance(), client);
     for (long term = 8; term <= 1000; term++) {
-      leaders.publish(new LeaderFeed.Lead(OTHER, term));
+      leaders.publish(new LeaderFeed.PublishedLeader(OTHER, term));
     }
 
     client.request(1000);
@@ -389,7 +389,7 @@ class AdminServiceTest {
     public CompletableFuture<Result> change(Change change, OptionalLong expectedIndex) {
       return expectedIndex.orElse(5) == 5
           ? CompletableFuture.completedFuture(new Result(B, new Snapshot(List.of(A), 6)))
-          : CompletableFuture.failedFuture(new MembershipMoved(5));
+          : CompletableFuture.failedFuture(new StaleMembershipIndex(5));
     }
   }
 }

@@ -42,7 +42,7 @@ public final class ApiUnderTest implements AutoCloseable {
             limits,
             () -> loop::add,
             () -> nextRandom++,
-            new ClientApi.Measuring(metrics, clock, true),
+            new ClientApi.CallMetricsSettings(metrics, clock, true),
             true);
     String name = InProcessServerBuilder.generateName();
     try {

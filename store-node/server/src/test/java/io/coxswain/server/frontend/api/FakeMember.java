@@ -55,12 +55,12 @@ import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.statemachine.watch.WatchHub;
 import io.coxswain.server.statemachine.watch.WatchOutlet;
 import io.coxswain.server.statemachine.watch.WatchStream;
-import io.coxswain.server.storage.mvcc.HashAnswer;
+import io.coxswain.server.storage.mvcc.KvHashResult;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
-import io.coxswain.server.storage.mvcc.KvReads.AnswerTooLarge;
+import io.coxswain.server.storage.mvcc.KvReads.ReadCostExceeded;
 import io.coxswain.server.storage.mvcc.KvReads.RevisionCompacted;
 import io.coxswain.server.storage.mvcc.KvReads.RevisionInFuture;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
@@ -260,13 +260,13 @@ public final class FakeMember
   private static ReadCost costOf(Collection<KeyValue> found, ReadCost max) {
     long bytes = found.stream().mapToLong(KeyValue::getSerializedSize).sum();
     if (bytes > max.bytes()) {
-      throw new AnswerTooLarge();
+      throw new ReadCostExceeded();
     }
     return new ReadCost(bytes, 0);
   }
 
   @Override
-  public synchronized RangeAnswer range(RangeQuery query, ReadCost max) {
+  public synchronized KvRangeResult range(RangeQuery query, ReadCost max) {
     queries.add(query);
     if (query.revision() > revision) {
       throw new RevisionInFuture(query.revision(), revision);
@@ -282,9 +282,9 @@ public final class FakeMember
     }
     var _ = costOf(found, max);
     if (searchSteps > 0 && max.nanos() < Long.MAX_VALUE) {
-      throw new AnswerTooLarge();
+      throw new ReadCostExceeded();
     }
-    return new RangeAnswer(revision, query.countOnly() ? List.of() : found, cut, count);
+    return new KvRangeResult(revision, query.countOnly() ? List.of() : found, cut, count);
   }
 
   @Override
@@ -355,9 +355,9 @@ public final class FakeMember
   }
 
   @Override
-  public CompletableFuture<HashAnswer> hashKv(long upTo) {
+  public CompletableFuture<KvHashResult> hashKv(long upTo) {
     return CompletableFuture.completedFuture(
-        new HashAnswer(0x8000_0002 + (int) hashedUnder, hashedUnder, upTo, revision));
+        new KvHashResult(0x8000_0002 + (int) hashedUnder, hashedUnder, upTo, revision));
   }
 
   @Override

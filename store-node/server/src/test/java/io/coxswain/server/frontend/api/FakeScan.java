@@ -1,8 +1,8 @@
 package io.coxswain.server.frontend.api;
 
 import io.coxswain.api.etcd.RangeResponse;
-import io.coxswain.server.storage.mvcc.KvReads.AnswerTooLarge;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
+import io.coxswain.server.storage.mvcc.KvReads.ReadCostExceeded;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 
@@ -11,7 +11,7 @@ final class FakeScan {
   private FakeScan() {}
 
   /// @param searchSteps how often the scan pauses before it has the result
-  static RangeScan of(RangeQuery query, RangeAnswer answer, long heldBytesMax, int searchSteps) {
+  static RangeScan of(RangeQuery query, KvRangeResult answer, long heldBytesMax, int searchSteps) {
     int bytes =
         RangeResponse.newBuilder().addAllKvs(answer.keyValues()).build().getSerializedSize();
     RangeScan.Found found =
@@ -21,7 +21,7 @@ final class FakeScan {
     if (query.target() != RangeQuery.Target.KEY && bytes > heldBytesMax) {
       return new RangeScan(
           () -> {
-            throw new AnswerTooLarge();
+            throw new ReadCostExceeded();
           },
           () -> {});
     }

@@ -8,8 +8,8 @@ import io.coxswain.api.lock.LockRequest;
 import io.coxswain.api.lock.LockResponse;
 import io.coxswain.server.base.platform.WaitingThreads;
 import io.coxswain.server.base.world.FakeClock;
-import io.coxswain.server.frontend.api.response.AnswerBudget;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
+import io.coxswain.server.frontend.api.response.ResponseBudget;
 import io.coxswain.server.limits.memory.FairPool;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.MemoryPlan;
@@ -30,7 +30,7 @@ class WaitingCallsTest {
     String name = InProcessServerBuilder.generateName();
     ManagedChannel channel = InProcessChannelBuilder.forName(name).directExecutor().build();
     FairPool pool = new FairPool(() -> 1 << 20);
-    AnswerBudget answers = new AnswerBudget(new Ledger(MemoryPlan.DEFAULT), new FakeClock());
+    ResponseBudget answers = new ResponseBudget(new Ledger(MemoryPlan.DEFAULT), new FakeClock());
     ExecutorService threads = WaitingThreads.newExecutor();
     WaitingCalls calls = new WaitingCalls(channel, threads, pool, pool, answers);
     BindableService failing =

@@ -82,7 +82,7 @@ public final class GatewayUnderTest implements AutoCloseable {
             limits,
             loops,
             random::nextLong,
-            new ClientApi.Measuring(metrics, new ToldClock(), false),
+            new ClientApi.CallMetricsSettings(metrics, new ToldClock(), false),
             redirect);
     gateway =
         new ClientGateway(

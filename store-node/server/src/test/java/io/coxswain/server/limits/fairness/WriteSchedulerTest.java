@@ -70,7 +70,8 @@ class WriteSchedulerTest {
     clock.advanceNanos(Duration.ofSeconds(1).toNanos());
     scheduler.tick();
 
-    assertThat(waiting.whenAdmitted().exceptionNow()).hasMessage(WireError.TOO_MANY_REQUESTS.text());
+    assertThat(waiting.whenAdmitted().exceptionNow())
+        .hasMessage(WireError.TOO_MANY_REQUESTS.text());
   }
 
   @Test

@@ -65,7 +65,8 @@ class FairPoolTest {
   @Test
   void aHolderWithinAnEqualShareIsNeverRejectedOrEvicted() {
     Random random = new Random(1);
-    FairPool.Reservation quiet = pool.newReservation(Holder.user("quiet"), () -> evicted.add("quiet"));
+    FairPool.Reservation quiet =
+        pool.newReservation(Holder.user("quiet"), () -> evicted.add("quiet"));
     for (int i = 0; i < 5000; i++) {
       var _ = take("flood" + random.nextInt(3), 1 + random.nextInt(40));
       assertThat(quiet.tryResize(random.nextInt(26))).isTrue();

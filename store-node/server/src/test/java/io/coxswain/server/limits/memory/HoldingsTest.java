@@ -18,7 +18,8 @@ class HoldingsTest {
         sizes[item] = random.nextBoolean() ? 0 : random.nextInt(100);
         holdings.setItemSize(Holder.connection(item), item, sizes[item]);
       }
-      assertThat(holdings.itemsOfLargestHolderAbove(0).stream().mapToLong(item -> sizes[item]).sum())
+      assertThat(
+              holdings.itemsOfLargestHolderAbove(0).stream().mapToLong(item -> sizes[item]).sum())
           .isEqualTo(Arrays.stream(sizes).max().orElseThrow());
     }
   }

@@ -7,7 +7,7 @@ import io.coxswain.server.limits.memory.WaitingPool.Limits;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The order of grants. `AnswerBudgetTest` and `InboundBudgetTest` cover limits and eviction.
+/// The order of grants. `ResponseBudgetTest` and `InboundBudgetTest` cover limits and eviction.
 class WaitingPoolTest {
   private long now;
   private final WaitingPool<Entry> pool =

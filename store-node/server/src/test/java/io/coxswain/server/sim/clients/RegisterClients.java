@@ -9,7 +9,7 @@ import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.statemachine.contract.RequestKind;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,13 +75,13 @@ final class RegisterClients {
     return read(member, register).thenApply(RegisterClients::valueOf);
   }
 
-  private static CompletableFuture<RangeAnswer> read(MemberCore.Running member, String register) {
+  private static CompletableFuture<KvRangeResult> read(MemberCore.Running member, String register) {
     RangeQuery query = RangeQuery.ofKey(ByteString.copyFromUtf8(register));
     return member.requests().awaitReadIndex().thenApply(_ -> member.state().range(query));
   }
 
   /// The number that a register holds, 0 if there is none.
-  static long valueOf(RangeAnswer answer) {
+  static long valueOf(KvRangeResult answer) {
     return answer.count() == 0
         ? 0
         : Long.parseLong(answer.keyValues().getFirst().getValue().toStringUtf8());

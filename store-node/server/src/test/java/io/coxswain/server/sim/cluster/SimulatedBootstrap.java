@@ -8,7 +8,7 @@ import io.coxswain.server.base.disk.DataLayout;
 import io.coxswain.server.base.disk.ReservedDisk;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.cluster.bootstrap.Bootstrap;
-import io.coxswain.server.cluster.bootstrap.BootstrapAnswers;
+import io.coxswain.server.cluster.bootstrap.BootstrapResponder;
 import io.coxswain.server.cluster.bootstrap.DirectoryIds;
 import io.coxswain.server.cluster.bootstrap.RemotePeers;
 import io.coxswain.server.cluster.bootstrap.RevertGuard;
@@ -75,9 +75,9 @@ final class SimulatedBootstrap {
         clock,
         lanes,
         new PeerRequests(
-            new BootstrapAnswers(
+            new BootstrapResponder(
                 self,
-                BootstrapAnswers.Origin.of(plan),
+                BootstrapResponder.Origin.of(plan),
                 DirectoryIds.read(guarded, Runnable::run),
                 ends::lost),
             new IncomingSnapshots(
@@ -149,7 +149,7 @@ final class SimulatedBootstrap {
             begun.mailboxes,
             config,
             log,
-            new MemberCore.Outside(
+            new MemberCore.CoreDependencies(
                 begun.peers,
                 measured,
                 (_, _) -> {},
@@ -221,7 +221,7 @@ final class SimulatedBootstrap {
   }
 
   /// The cluster that members at these addresses belong to.
-  Bootstrap.Census.Cluster find(List<List<URI>> addresses) {
+  Bootstrap.ClusterFinder.Cluster find(List<List<URI>> addresses) {
     return RemotePeers.newestCluster(ask(addresses, RecallRequest.getDefaultInstance()))
         .orElseThrow(NobodyAnswers::new);
   }

@@ -253,7 +253,9 @@ final class SimulatedConnections {
       cluster.count(Mark.TOLD_OF_REMOVAL);
       alive().inbox.onRemoved();
     } else if (!standing.containsKey(id)) {
-      alive().inbox.onOwnProgressReported(id, other.get().progress.progressOf(alive().identity.memberId()));
+      alive()
+          .inbox
+          .onOwnProgressReported(id, other.get().progress.progressOf(alive().identity.memberId()));
       stands(id, name, other.get().identity.bootId());
     }
   }

@@ -156,8 +156,8 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, Reception.Signs> drainPeerActivity() {
-    Map<Long, Reception.Signs> signs = new TreeMap<>();
+  public Map<Long, Reception.PeerActivity> drainPeerActivity() {
+    Map<Long, Reception.PeerActivity> signs = new TreeMap<>();
     connections.members().forEach(id -> signs.put(id, connections.reception(id).drainActivity()));
     return signs;
   }

@@ -53,7 +53,7 @@ record Backup(ByteString file, long index, StateModel state) {
         new AppliedState(
             new Loaded(store),
             "",
-            new ReplicatedState.Neighbours(
+            new ReplicatedState.StateMachineDependencies(
                 leases, new NoWatchers(), WorkObserver.NONE, Callers.ALL),
             ExportedStore.TIMING,
             MemoryPlan.DEFAULT);

@@ -93,10 +93,10 @@ public final class LogModel {
     boolean expected =
         switch (outcome) {
           case Outcome.Refused refused -> step.reply().equals(new Reply.Failure(refused.error()));
-          case Outcome.Answered answered ->
+          case Outcome.RequestApplied answered ->
               step.reply() instanceof Reply.Success success
                   && success.revision() == answered.result().revision();
-          case Outcome.Unanswerable _, Outcome.Silent _, Outcome.MembersChanged _ ->
+          case Outcome.ResponseOverLimit _, Outcome.EmptyEntryApplied _, Outcome.MembersChanged _ ->
               step.reply() instanceof Reply.Success;
         };
     if (!expected) {

@@ -77,7 +77,7 @@ public final class SimulatedApi {
             ApiLimits.DEFAULT,
             () -> this::execute,
             random,
-            new ClientApi.Measuring(new Metrics(), clock, false),
+            new ClientApi.CallMetricsSettings(new Metrics(), clock, false),
             true);
     tick();
   }

@@ -200,7 +200,7 @@ public final class SimulatedCall {
     }
 
     @Override
-    public void send(ByteString piece, Sent sent) {
+    public void send(ByteString piece, ChunkWriteListener sent) {
       toClient(() -> {
         boolean delivered = !ended;
         receiveBytes(piece);

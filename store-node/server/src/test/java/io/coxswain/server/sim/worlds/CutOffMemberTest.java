@@ -64,7 +64,8 @@ class CutOffMemberTest {
         "word of the leader",
         () ->
             follower.core().filter(member -> member.consensus().view().leader() != 0).isPresent());
-    CompletableFuture<Void> published = follower.core().orElseThrow().monitor().whenAttributesPublished();
+    CompletableFuture<Void> published =
+        follower.core().orElseThrow().monitor().whenAttributesPublished();
     cluster.run(Duration.ofMillis(200));
     assertThat(published).isNotDone();
 

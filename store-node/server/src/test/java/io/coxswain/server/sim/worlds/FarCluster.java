@@ -60,7 +60,8 @@ final class FarCluster {
   }
 
   boolean allPublished() {
-    return cluster.running().stream().allMatch(member -> member.monitor().whenAttributesPublished().isDone());
+    return cluster.running().stream()
+        .allMatch(member -> member.monitor().whenAttributesPublished().isDone());
   }
 
   MemberCore.Running leader() {

@@ -140,7 +140,8 @@ final class TwoLevelWorld {
         && cluster.running().stream()
             .allMatch(member ->
                 levelOf(member) == FeatureLevel.HIGHEST
-                    && member.levels().localFeatureSupport().getDataFormat() == FeatureLevel.HIGHEST.format());
+                    && member.levels().localFeatureSupport().getDataFormat()
+                        == FeatureLevel.HIGHEST.format());
   }
 
   private static FeatureLevel levelOf(MemberCore.Running member) {

@@ -143,9 +143,10 @@ class AlarmGatesTest {
 
   private String answer(UnaryOperator<InternalRaftRequest.Builder> request) {
     return switch (world.apply(request)) {
-      case Outcome.Answered _ -> FINE;
+      case Outcome.RequestApplied _ -> FINE;
       case Outcome.Refused(_, _, WireError error) -> error.name();
-      case Outcome.Silent _, Outcome.Unanswerable _, Outcome.MembersChanged _ -> "no answer";
+      case Outcome.EmptyEntryApplied _, Outcome.ResponseOverLimit _, Outcome.MembersChanged _ ->
+          "no answer";
     };
   }
 

@@ -67,12 +67,12 @@ class AnswersOfWritesTest {
         long before = world.kv().currentRevision();
         assertThat(world.apply(request.getValue()))
             .as(request.getKey())
-            .isInstanceOf(Outcome.Unanswerable.class);
+            .isInstanceOf(Outcome.ResponseOverLimit.class);
         assertThat(world.kv().currentRevision()).isEqualTo(before + 1);
 
         assertThat(world.apply(write -> write.setPut(putOf("a", "next"))))
             .as("the next one")
-            .isInstanceOf(Outcome.Answered.class);
+            .isInstanceOf(Outcome.RequestApplied.class);
       }
     }
   }
@@ -85,8 +85,8 @@ class AnswersOfWritesTest {
         waiting.apply(request.getValue());
         Outcome outcome = follower.apply(request.getValue());
 
-        assertThat(outcome).isInstanceOf(Outcome.Answered.class);
-        assertThat(((Outcome.Answered) outcome).result().response().getSerializedSize())
+        assertThat(outcome).isInstanceOf(Outcome.RequestApplied.class);
+        assertThat(((Outcome.RequestApplied) outcome).result().response().getSerializedSize())
             .isLessThan(VALUE_BYTES);
         assertThat(follower.contents()).isEqualTo(waiting.contents());
         assertThat(follower.watched()).isEqualTo(waiting.watched());
@@ -119,7 +119,7 @@ class AnswersOfWritesTest {
     }
   }
 
-  private StateWorld filled(String name, Callers.Waiting waiting) throws IOException {
+  private StateWorld filled(String name, Callers.AwaitedRequests waiting) throws IOException {
     StateWorld world =
         new StateWorld(directory.resolve(name), new Callers(waiting, ANSWER_BYTES_MAX));
     for (int i = 0; i < 20; i++) {

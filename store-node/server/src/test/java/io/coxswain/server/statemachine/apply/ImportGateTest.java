@@ -46,7 +46,8 @@ class ImportGateTest {
     change.getTxnBuilder().addAllCompare(Collections.nCopies(500, StateWorld.valueIs("a", "")));
     try (StateWorld world = new StateWorld(directory)) {
       world.beginImport();
-      world.done(request -> request.setCoxswainImport(ImportGate.validateAndTruncate(importing(change))));
+      world.done(
+          request -> request.setCoxswainImport(ImportGate.validateAndTruncate(importing(change))));
       assertThat(world.contents()).containsExactly("b=2");
     }
   }

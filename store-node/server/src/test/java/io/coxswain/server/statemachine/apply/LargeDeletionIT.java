@@ -105,8 +105,8 @@ class LargeDeletionIT {
   @Test
   void whoeverWaitsForOneIsKnownToWaitLong() throws IOException {
     List<Long> patient = new ArrayList<>();
-    Callers.Waiting clients =
-        new Callers.Waiting() {
+    Callers.AwaitedRequests clients =
+        new Callers.AwaitedRequests() {
           @Override
           public boolean isWaiting(long proposer, long requestId) {
             return true;
@@ -122,7 +122,7 @@ class LargeDeletionIT {
       fill(world);
       assertThat(patient).as("of a grant, 7,000 puts at once, and one put").containsExactly(2L);
       patient.clear();
-      var deleted = (Outcome.Answered) world.apply(request -> request.setDeleteRange(all()));
+      var deleted = (Outcome.RequestApplied) world.apply(request -> request.setDeleteRange(all()));
       assertThat(patient).containsExactly(deleted.requestId());
     }
   }

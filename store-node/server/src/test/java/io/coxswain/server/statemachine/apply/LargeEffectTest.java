@@ -75,7 +75,8 @@ class LargeEffectTest {
       List<Outcome> outcomes =
           applyAll(world, entries(world, List.of(put(rewrite(0)), request().setTxn(txn).build())));
 
-      var response = (TxnResponse) ((Outcome.Answered) outcomes.getLast()).result().response();
+      var response =
+          (TxnResponse) ((Outcome.RequestApplied) outcomes.getLast()).result().response();
       assertThat(response.getResponsesList().subList(KEYS, KEYS + 3))
           .extracting(read -> read.getResponseRange().getKvs(0).getModRevision())
           .containsExactly(2L, FILLED + 1, FILLED + 2);

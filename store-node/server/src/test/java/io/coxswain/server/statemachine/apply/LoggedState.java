@@ -92,7 +92,7 @@ public final class LoggedState implements AutoCloseable {
 
   /// Returns whether the request was carried out. Without a header, it is a member's own.
   public boolean propose(InternalRaftRequest.Builder request) {
-    return append(command(request)) instanceof Outcome.Answered;
+    return append(command(request)) instanceof Outcome.RequestApplied;
   }
 
   public boolean put(String key, String value) {
@@ -118,7 +118,7 @@ public final class LoggedState implements AutoCloseable {
     }
     Outcome outcome =
         append(command(InternalRaftRequest.newBuilder().setCoxswainStandby(admitted.get())));
-    if (outcome instanceof Outcome.Answered answered) {
+    if (outcome instanceof Outcome.RequestApplied answered) {
       return (StandbyStatus) answered.result().response();
     }
     throw new IOException(

@@ -59,7 +59,7 @@ class ReplicatedStateTest {
 
   @Test
   void aLeadersFirstEntryMovesTheIndexOnly() {
-    assertThat(applyOne(new Payload.Empty())).isEqualTo(new Outcome.Silent());
+    assertThat(applyOne(new Payload.Empty())).isEqualTo(new Outcome.EmptyEntryApplied());
     assertThat(world.state().appliedMetadata().index()).isEqualTo(1);
     assertThat(world.state().appliedMetadata().term()).isEqualTo(StateWorld.TERM);
     assertThat(world.kv().currentRevision()).isEqualTo(1);
@@ -156,9 +156,9 @@ class ReplicatedStateTest {
     InternalRaftRequest request =
         InternalRaftRequest.newBuilder().setID(12).setPut(putOf("a", "1")).build();
     Outcome outcome = applyOne(new Payload.Command(Bytes.wrap(request.toByteArray())));
-    assertThat(outcome).isInstanceOf(Outcome.Answered.class);
-    assertThat(((Outcome.Answered) outcome).requestId()).isEqualTo(12);
-    assertThat(((Outcome.Answered) outcome).proposer()).isZero();
+    assertThat(outcome).isInstanceOf(Outcome.RequestApplied.class);
+    assertThat(((Outcome.RequestApplied) outcome).requestId()).isEqualTo(12);
+    assertThat(((Outcome.RequestApplied) outcome).proposer()).isZero();
   }
 
   /// What gRPC lets in goes into the log, wrapped once more: if it can't be read there, no member ever starts again.
@@ -229,8 +229,8 @@ class ReplicatedStateTest {
             .setHeader(RequestHeader.newBuilder().setID(5).setCoxswainMemberId(6))
             .build();
     Outcome outcome = applyOne(new Payload.Retiming(timing, Bytes.wrap(header.toByteArray())));
-    assertThat(outcome).isInstanceOf(Outcome.Answered.class);
-    Outcome.Answered answered = (Outcome.Answered) outcome;
+    assertThat(outcome).isInstanceOf(Outcome.RequestApplied.class);
+    Outcome.RequestApplied answered = (Outcome.RequestApplied) outcome;
     assertThat(answered.requestId()).isEqualTo(5);
     assertThat(answered.proposer()).isEqualTo(6);
     return ((SetTimingResponse) answered.result().response()).getTiming().getEpoch();

@@ -90,8 +90,8 @@ class RequestEncoderTest {
     Message put = InternalRaftRequest.newBuilder().setPut(putOf("a", "1")).build();
     assertThat(withOneUnknownField(put))
         .hasSize(2)
-        .allSatisfy(
-            sent -> assertThat(ImportGate.validateAndTruncate(importing(sent))).isEqualTo(importing(put)));
+        .allSatisfy(sent ->
+            assertThat(ImportGate.validateAndTruncate(importing(sent))).isEqualTo(importing(put)));
   }
 
   /// A released member ignores a field that it does not know, and so computes another state. If this fails, give the new field a feature

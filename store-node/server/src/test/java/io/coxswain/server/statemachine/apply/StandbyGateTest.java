@@ -160,8 +160,8 @@ class StandbyGateTest {
                     change().setFence(fence),
                     change().setForce(force),
                     change().setDiverge(StandbyChange.Diverge.getDefaultInstance()))
-                .flatMap(
-                    change -> StandbyChanges.restrictToLevel(FeatureLevel.TWO, change.build()).stream()))
+                .flatMap(change ->
+                    StandbyChanges.restrictToLevel(FeatureLevel.TWO, change.build()).stream()))
         .containsExactly(
             change().setFence(fence.clear()).build(), change().setForce(force.clear()).build());
   }

@@ -76,7 +76,8 @@ public final class StateWorld implements AutoCloseable {
         ReplicatedState.open(
             store,
             kv,
-            new ReplicatedState.Neighbours(leases, new Feed(), WorkObserver.NONE, callers),
+            new ReplicatedState.StateMachineDependencies(
+                leases, new Feed(), WorkObserver.NONE, callers),
             CONFIGURED);
   }
 
@@ -167,7 +168,7 @@ public final class StateWorld implements AutoCloseable {
 
   Applied applied(UnaryOperator<InternalRaftRequest.Builder> request) {
     Outcome outcome = apply(request);
-    if (outcome instanceof Outcome.Answered(long proposer, long id, Applied applied)
+    if (outcome instanceof Outcome.RequestApplied(long proposer, long id, Applied applied)
         && proposer == PROPOSER
         && id == requestId) {
       return applied;

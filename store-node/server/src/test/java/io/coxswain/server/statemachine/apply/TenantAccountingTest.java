@@ -189,7 +189,7 @@ class TenantAccountingTest {
         request
             .setHeader(request.getHeader().toBuilder().setUsername(user).setAuthRevision(1))
             .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(lease).setTTL(60)));
-    if (outcomes.getLast() instanceof Outcome.Answered) {
+    if (outcomes.getLast() instanceof Outcome.RequestApplied) {
       leaseOwners.put(lease, user);
     }
   }

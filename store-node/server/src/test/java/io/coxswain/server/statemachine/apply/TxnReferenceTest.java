@@ -75,10 +75,10 @@ class TxnReferenceTest {
     Reply expected = applyToModel(request);
     Reply answered =
         switch (world.apply(builder -> builder.setTxn(request))) {
-          case Outcome.Answered(_, _, var applied) ->
+          case Outcome.RequestApplied(_, _, var applied) ->
               new Reply.Success(applied.revision(), (Message) applied.response());
           case Outcome.Refused(_, _, var error) -> new Reply.Failure(error);
-          case Outcome.Silent _, Outcome.Unanswerable _, Outcome.MembersChanged _ ->
+          case Outcome.EmptyEntryApplied _, Outcome.ResponseOverLimit _, Outcome.MembersChanged _ ->
               throw new AssertionError("no answer");
         };
     assertThat(answered).as("seed %d step %d: %s", seed, step, request).isEqualTo(expected);

@@ -23,7 +23,7 @@ abstract class LessorFixture {
   final Crank<Lessor.Event> crank = new Crank<>(clock, 100_000);
   final FakeMember member = new FakeMember();
   final LeaseStore book =
-      new LeaseStore(() -> crank.offer(new Lessor.Event.Look()), MemoryPlan.DEFAULT);
+      new LeaseStore(() -> crank.offer(new Lessor.Event.LessorWakeup()), MemoryPlan.DEFAULT);
   final FakePacing pacing = new FakePacing();
   final Lessor lessor = new Lessor(crank, book, member, clock, () -> RETRY, true, pacing);
   final StateStore.Batch batch = new DiscardedBatch();
@@ -37,7 +37,9 @@ abstract class LessorFixture {
   }
 
   void lead(long term, long recentTermNanos) {
-    crank.offer(new Lessor.Event.Led(term, ELECTION_SECONDS * 1_000_000_000L, recentTermNanos));
+    crank.offer(
+        new Lessor.Event.LeadershipAcquired(
+            term, ELECTION_SECONDS * 1_000_000_000L, recentTermNanos));
     settle();
   }
 

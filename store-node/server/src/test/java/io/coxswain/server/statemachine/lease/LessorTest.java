@@ -60,7 +60,7 @@ class LessorTest extends LessorFixture {
   void theEndOfARoundIsNoticedHoweverFastTheLaneIs() {
     Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, () -> RETRY, false, pacing);
     crank.run(fast);
-    crank.offer(new Lessor.Event.Led(5, 0, Long.MAX_VALUE));
+    crank.offer(new Lessor.Event.LeadershipAcquired(5, 0, Long.MAX_VALUE));
     CompletableFuture<Long> renewal = fast.renew(1);
     settle();
     member.confirm();
@@ -218,7 +218,7 @@ class LessorTest extends LessorFixture {
     grant(1, 10);
     CompletableFuture<Long> renewal = lessor.renew(1);
     settle();
-    crank.offer(new Lessor.Event.Deposed());
+    crank.offer(new Lessor.Event.LeadershipEnded());
     pass(1000);
     assertThat(failure(renewal)).isEqualTo(WireError.NOT_LEADER);
     assertThat(failure(lessor.renew(1))).isNull();
@@ -268,7 +268,7 @@ class LessorTest extends LessorFixture {
     @Override
     public boolean offer(Lessor.Event event) {
       boolean taken = crank.offer(event);
-      if (event instanceof Lessor.Event.Look) {
+      if (event instanceof Lessor.Event.LessorWakeup) {
         crank.turn();
       }
       return taken;

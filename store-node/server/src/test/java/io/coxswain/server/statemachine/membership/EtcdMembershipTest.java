@@ -52,7 +52,8 @@ class EtcdMembershipTest {
 
   @Test
   void theWalCorrectsARemovedMemberAndAPromotedLearner() {
-    MemberList corrected = EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 3L), List.of());
+    MemberList corrected =
+        EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 3L), List.of());
 
     assertThat(corrected.members()).containsExactly(member(1, false), member(3, false));
   }
@@ -74,12 +75,14 @@ class EtcdMembershipTest {
             change(ConfChange.Kind.ADD_LEARNER, 3, "m3", false),
             change(ConfChange.Kind.REMOVE, 9, "m9", false));
 
-    assertThat(EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 9L), changes)).isEqualTo(LIST);
+    assertThat(EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 9L), changes))
+        .isEqualTo(LIST);
   }
 
   @Test
   void aMissingMemberIsAnError() {
-    assertThatThrownBy(() -> EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 7L), List.of()))
+    assertThatThrownBy(
+            () -> EtcdMembership.correctMemberList(LIST, ConfState.ofVoters(1L, 7L), List.of()))
         .hasMessageContaining("does not list the member 7");
   }
 }

@@ -15,9 +15,9 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.base.world.StateStore;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
 import io.coxswain.server.storage.mvcc.MvccStore;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
@@ -202,7 +202,7 @@ class ReadOnlyTxnTest {
     }
 
     @Override
-    public RangeAnswer range(RangeQuery query, ReadCost max) {
+    public KvRangeResult range(RangeQuery query, ReadCost max) {
       happen();
       return kv.range(query, max);
     }

@@ -8,8 +8,8 @@ import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.limits.pacing.FakePacing;
 import io.coxswain.server.statemachine.watch.WatchStream.WatchSpec;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
@@ -110,7 +110,7 @@ final class WatchWorld {
 
   private record Reads(ToyKv kv) implements KvReads {
     @Override
-    public RangeAnswer range(RangeQuery query, ReadCost max) {
+    public KvRangeResult range(RangeQuery query, ReadCost max) {
       throw new UnsupportedOperationException("watchers read changes, not ranges");
     }
 

@@ -87,7 +87,7 @@ class ConcurrentReadsTest {
   }
 
   private static void readNow(KvMember member) {
-    RangeAnswer answer = member.kv().range(ALL);
+    KvRangeResult answer = member.kv().range(ALL);
     assertState(answer.keyValues(), answer.revision());
   }
 

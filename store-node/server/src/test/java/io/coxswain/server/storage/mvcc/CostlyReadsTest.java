@@ -77,7 +77,7 @@ class CostlyReadsTest {
 
   @Test
   void laterPagesOfAnOldRevisionDoNotCountTheRestAgain() {
-    RangeAnswer page = member.kv().range(query(0, 100, Order.NONE, Target.KEY, Filters.NONE));
+    KvRangeResult page = member.kv().range(query(0, 100, Order.NONE, Target.KEY, Filters.NONE));
     member.txn(txn -> txn.deleteRange(bytes("key01"), bytes("key03"), false));
     for (int read = 100; read < 1000; read += 100) {
       assertThat(page.more()).isTrue();
@@ -119,7 +119,7 @@ class CostlyReadsTest {
   /// Answers it whole and in pieces, between which others have their turn.
   private List<KeyValue> inSteps(RangeQuery query, int stepsLeast) {
     assertThatThrownBy(() -> member.kv().range(query, SOON))
-        .isInstanceOf(KvReads.AnswerTooLarge.class);
+        .isInstanceOf(KvReads.ReadCostExceeded.class);
     int steps = 1;
     List<KeyValue> found = new ArrayList<>();
     try (RangeScan scan = member.kv().scan(query, Long.MAX_VALUE)) {

@@ -89,7 +89,7 @@ class EtcdFixtureTest {
 
   private static String hash(KvMember member, long revision) {
     return refusedOr(() -> {
-      HashAnswer answer = member.kv().hash(revision);
+      KvHashResult answer = member.kv().hash(revision);
       return Integer.toUnsignedString(answer.hash()) + " " + answer.compactRevision();
     });
   }
@@ -115,7 +115,7 @@ class EtcdFixtureTest {
   }
 
   /// @param leases false where etcd 3.7 leaves them out
-  private static String shown(RangeAnswer answer, boolean leases) {
+  private static String shown(KvRangeResult answer, boolean leases) {
     String found =
         answer.keyValues().stream()
             .map(each -> leases ? each : each.toBuilder().clearLease().build())

@@ -31,7 +31,7 @@ class LongScansTest {
 
   LongScansTest(@TempDir Path directory) throws IOException {
     stores = new RocksStateStores(directory, MemoryBudget.DEFAULT);
-    var witness = new TimedStateStores.Witness(_ -> {}, _ -> {}, new AtomicLong());
+    var witness = new TimedStateStores.StateStoreObserver(_ -> {}, _ -> {}, new AtomicLong());
     member = new KvMember(new TimedStateStores(stores, new FakeClock(), witness), "state");
     fill(member);
     // Also waits until the flushed memtables are freed, which count toward the cache.

@@ -167,10 +167,11 @@ class MvccHistoryTest {
       assertThat(member.history(from)).isEqualTo(reference.history(from));
       long readable = Math.max(1, reference.compacted());
       long at = readable + random.nextLong(reference.revision() - readable + 1);
-      HashAnswer hash = member.kv().hash(at);
+      KvHashResult hash = member.kv().hash(at);
       assertThat(hash)
           .isEqualTo(
-              new HashAnswer(reference.hash(at), reference.compacted(), at, reference.revision()));
+              new KvHashResult(
+                  reference.hash(at), reference.compacted(), at, reference.revision()));
     }
 
     private long indexBytes() {
@@ -181,16 +182,16 @@ class MvccHistoryTest {
     }
 
     /// The answer, which needs as much as was said before, and not a byte less.
-    private RangeAnswer withinItsSize(RangeQuery query) {
+    private KvRangeResult withinItsSize(RangeQuery query) {
       ReadCost cost = member.kv().estimateCost(query, ReadCost.UNLIMITED);
       if (cost.bytes() > 0) {
         assertThatThrownBy(() -> member.kv().range(query, cost.minus(new ReadCost(1, 0))))
-            .isInstanceOf(KvReads.AnswerTooLarge.class);
+            .isInstanceOf(KvReads.ReadCostExceeded.class);
       }
       return member.kv().range(query, cost);
     }
 
-    private RangeAnswer inPieces(RangeQuery query) {
+    private KvRangeResult inPieces(RangeQuery query) {
       try (RangeScan scan = member.kv().scan(query, Long.MAX_VALUE)) {
         while (!scan.prepare()) {
           // there is more to look at
@@ -201,7 +202,7 @@ class MvccHistoryTest {
         }
         RangeScan.Summary said = scan.summary();
         assertThat(said.messageBytes()).isEqualTo(message.build().getSerializedSize());
-        return new RangeAnswer(said.revision(), message.getKvsList(), said.more(), said.count());
+        return new KvRangeResult(said.revision(), message.getKvsList(), said.more(), said.count());
       }
     }
 
@@ -245,10 +246,10 @@ class MvccHistoryTest {
       return ByteString.copyFrom(key);
     }
 
-    /// @param result a [RangeAnswer], or the text of the rejection
+    /// @param result a [KvRangeResult], or the text of the rejection
     private record Outcome(RangeQuery query, Object result) {}
 
-    private static Outcome ask(RangeQuery query, Function<RangeQuery, RangeAnswer> store) {
+    private static Outcome ask(RangeQuery query, Function<RangeQuery, KvRangeResult> store) {
       try {
         return new Outcome(query, store.apply(query));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture e) {

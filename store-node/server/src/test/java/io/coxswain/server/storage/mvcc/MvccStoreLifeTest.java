@@ -101,7 +101,7 @@ class MvccStoreLifeTest {
           assertThat(before.orElseThrow().getValue()).isEqualTo(bytes("old"));
           assertThat(txn.revision()).isEqualTo(3);
           txn.put(bytes("b"), bytes("b"), 0, false);
-          RangeAnswer all = txn.range(allAt(0));
+          KvRangeResult all = txn.range(allAt(0));
           assertThat(all.revision()).isEqualTo(3);
           assertThat(all.keyValues()).extracting(KeyValue::getModRevision).containsExactly(3L, 3L);
           assertThat(txn.range(allAt(2)).count()).isEqualTo(1);

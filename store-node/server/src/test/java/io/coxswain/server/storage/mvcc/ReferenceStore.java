@@ -87,7 +87,7 @@ final class ReferenceStore {
     compacted = toCompacted;
   }
 
-  RangeAnswer range(RangeQuery query) {
+  KvRangeResult range(RangeQuery query) {
     long at = query.revision() <= 0 ? revision : query.revision();
     if (at > revision) {
       throw new KvReads.RevisionInFuture(at, revision);
@@ -97,7 +97,7 @@ final class ReferenceStore {
     }
     List<KeyValue> all = inRange(stateAt(at), query.key(), query.rangeEnd());
     if (query.countOnly()) {
-      return new RangeAnswer(revision, List.of(), false, all.size());
+      return new KvRangeResult(revision, List.of(), false, all.size());
     }
     List<KeyValue> found = new ArrayList<>(all);
     boolean natural =
@@ -119,7 +119,7 @@ final class ReferenceStore {
     if (query.keysOnly()) {
       found.replaceAll(keyValue -> keyValue.toBuilder().clearValue().build());
     }
-    return new RangeAnswer(revision, found, more, all.size());
+    return new KvRangeResult(revision, found, more, all.size());
   }
 
   private static boolean passes(KeyValue keyValue, RangeQuery.Filters filters) {

@@ -107,7 +107,8 @@ public final class MessageDecoder {
       case MsgReadIndex -> new Message.ReadRequest(from, to, term, decodeRequestId(raft));
       case MsgReadIndexResp ->
           new Message.ReadReply(from, to, term, decodeRequestId(raft), raft.getIndex());
-      case MsgProp -> new Message.ProposeForward(from, to, term, decodePayloads(raft.getEntriesList()));
+      case MsgProp ->
+          new Message.ProposeForward(from, to, term, decodePayloads(raft.getEntriesList()));
       case MsgHup,
           MsgBeat,
           MsgSnap,

@@ -42,7 +42,9 @@ public final class SnapshotStaging {
   public List<RetainedFile> listRetainedFilesAfter(String after) throws IOException {
     List<String> directories = disk.list(root);
     try {
-      return directories.isEmpty() ? List.of() : listPage(root + "/" + directories.getLast(), after);
+      return directories.isEmpty()
+          ? List.of()
+          : listPage(root + "/" + directories.getLast(), after);
     } catch (IOException unreadable) {
       clear();
       throw unreadable;

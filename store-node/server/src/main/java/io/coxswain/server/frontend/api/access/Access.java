@@ -76,7 +76,7 @@ public final class Access {
   }
 
   /// @throws RequestFailed if the caller fails the check
-  void authorize(CallerIdentity identity, Judgement check) {
+  void authorize(CallerIdentity identity, AuthorizationCheck check) {
     if (!isAuthDisabled()) {
       check.authorize(
           new AccessRules(auth.get(), leases::sortedKeys, ReadCost.TXN_NANOS), callerOf(identity));
@@ -85,7 +85,7 @@ public final class Access {
 
   /// An authorization check, which throws [RequestFailed] to deny access.
   @FunctionalInterface
-  public interface Judgement {
+  public interface AuthorizationCheck {
     void authorize(AccessRules rules, Caller caller);
   }
 
@@ -97,7 +97,7 @@ public final class Access {
 
   /// Runs `next` if the check passes. A failed check is repeated once after a ReadIndex round.
   public <T> CompletableFuture<T> runIfAuthorized(
-      CallerIdentity identity, Judgement check, Supplier<CompletableFuture<T>> next) {
+      CallerIdentity identity, AuthorizationCheck check, Supplier<CompletableFuture<T>> next) {
     try {
       authorize(identity, check);
     } catch (RequestFailed perhapsOutdated) {

@@ -97,7 +97,9 @@ public final class CallGate implements ServerInterceptor {
     if (!leaderRequired.hasLeader() && unary) {
       return rejectCall(call, leaderRequired.noLeaderStatus());
     }
-    return unary ? next.startCall(call, headers) : leaderRequired.startTrackedStream(call, headers, next);
+    return unary
+        ? next.startCall(call, headers)
+        : leaderRequired.startTrackedStream(call, headers, next);
   }
 
   private static <Q, R> ServerCall.Listener<Q> rejectCall(ServerCall<Q, R> call, Status status) {

@@ -31,7 +31,8 @@ public final class CatchUpInterceptor implements ServerInterceptor {
     if (facts.whenCaughtUp().isDone()) {
       return startIfJoined(call, headers, next);
     }
-    return HeldCall.holdUntil(facts.whenCaughtUp(), loops, call, () -> startIfJoined(call, headers, next));
+    return HeldCall.holdUntil(
+        facts.whenCaughtUp(), loops, call, () -> startIfJoined(call, headers, next));
   }
 
   /// Starts the call if this member has joined the cluster, and otherwise rejects all but `Status`.

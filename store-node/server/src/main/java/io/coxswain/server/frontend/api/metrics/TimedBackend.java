@@ -11,8 +11,8 @@ import io.coxswain.server.statemachine.watch.WatchAccount;
 import io.coxswain.server.statemachine.watch.WatchHub;
 import io.coxswain.server.statemachine.watch.WatchOutlet;
 import io.coxswain.server.statemachine.watch.WatchStream;
+import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
-import io.coxswain.server.storage.mvcc.RangeAnswer;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
@@ -64,11 +64,11 @@ public final class TimedBackend {
     }
 
     @Override
-    public RangeAnswer range(RangeQuery query, ReadCost max) {
+    public KvRangeResult range(RangeQuery query, ReadCost max) {
       long start = clock.nanoTime();
       boolean succeeded = false;
       try {
-        RangeAnswer answer = kv.range(query, max);
+        KvRangeResult answer = kv.range(query, max);
         succeeded = true;
         return answer;
       } finally {

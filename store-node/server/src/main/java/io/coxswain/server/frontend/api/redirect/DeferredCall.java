@@ -43,7 +43,8 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   abstract void onEnded();
 
   /// Returns the call's listener. Starts the handler immediately, or in [#startHandler] if `defer` is set.
-  final ServerCall.Listener<Q> createListener(boolean defer, Supplier<ServerCall.Listener<Q>> start) {
+  final ServerCall.Listener<Q> createListener(
+      boolean defer, Supplier<ServerCall.Listener<Q>> start) {
     if (defer) {
       deferred = start;
       demand = -1;

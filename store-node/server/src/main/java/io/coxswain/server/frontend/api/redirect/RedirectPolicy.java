@@ -95,7 +95,8 @@ final class RedirectPolicy {
         || !canRedirect(attempt.client(), attempt.kind(), attempt.requiresLeader(), nowNanos)) {
       return new Verdict.Serve(false);
     }
-    if (attempt.client() != ClientKind.GO && singleRetries.tryConsumeExpectedRetry(attempt, nowNanos)) {
+    if (attempt.client() != ClientKind.GO
+        && singleRetries.tryConsumeExpectedRetry(attempt, nowNanos)) {
       return new Verdict.Serve(true);
     }
     // Serve calls that can be forwarded to the leader, except Patroni's. The lease renewal is its
@@ -110,7 +111,11 @@ final class RedirectPolicy {
       // jetcd reopens a watch even after gRPC's single retry was refused, so track how long it has
       // been trying.
       retries.recordRejection(attempt, STREAM_RETRY, nowNanos);
-      if (retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO).compareTo(REDIRECT_TIMEOUT) >= 0) {
+      if (retries
+              .timeSinceFirstRejection(attempt, nowNanos)
+              .orElse(Duration.ZERO)
+              .compareTo(REDIRECT_TIMEOUT)
+          >= 0) {
         return new Verdict.Serve(true);
       }
     }
@@ -121,7 +126,8 @@ final class RedirectPolicy {
     CallKind kind = attempt.kind();
     boolean leaderWorks = facts.health().getLeaderWorks();
     Duration age = retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO);
-    boolean redirectTimedOut = age.compareTo(leaderWorks ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT) >= 0;
+    boolean redirectTimedOut =
+        age.compareTo(leaderWorks ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT) >= 0;
     // Back off only if the request has a deadline or the quorum is down. Without a deadline, an
     // application that polls is indistinguishable from one retried request.
     boolean mayBackOff = attempt.hasDeadline() || facts.health().getQuorumRefuses();

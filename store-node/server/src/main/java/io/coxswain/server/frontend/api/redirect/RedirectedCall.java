@@ -169,7 +169,10 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       responsesSeen = sentResponseCount();
       waiting.reset();
     }
-    if (!shared.policy().shouldAbortCall(call, kind, readmitted, waiting.recordAndGetDuration(now()), draining, now())
+    if (!shared
+            .policy()
+            .shouldAbortCall(
+                call, kind, readmitted, waiting.recordAndGetDuration(now()), draining, now())
         || !fitsRetryBuffer()) {
       return;
     }

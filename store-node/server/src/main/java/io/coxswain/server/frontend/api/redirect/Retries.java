@@ -27,7 +27,8 @@ final class Retries {
 
   /// Returns the time since the attempt was first rejected, or empty if it is not a retry.
   synchronized Optional<Duration> timeSinceFirstRejection(Attempt attempt, long nowNanos) {
-    return findUnexpired(attempt, nowNanos).map(series -> Duration.ofNanos(nowNanos - series.sinceNanos()));
+    return findUnexpired(attempt, nowNanos)
+        .map(series -> Duration.ofNanos(nowNanos - series.sinceNanos()));
   }
 
   /// Consumes one recorded rejection of an equal attempt. Returns false if none is left.

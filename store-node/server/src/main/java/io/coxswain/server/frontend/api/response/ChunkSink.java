@@ -27,7 +27,7 @@ public interface ChunkSink {
   ///
   /// @param sent notified when the write completes; the client has then read all but one
   ///     flow-control window
-  void send(ByteString chunk, Sent sent);
+  void send(ByteString chunk, ChunkWriteListener sent);
 
   /// Whether the sink forwards bytes unchanged. If not, it accepts only the chunks of a
   /// `RangeResponse`.
@@ -69,7 +69,7 @@ public interface ChunkSink {
 
   /// Receives the outcome of writing a chunk.
   @FunctionalInterface
-  interface Sent {
+  interface ChunkWriteListener {
     void onComplete(boolean success);
 
     /// Reports that part of the chunk has been written.

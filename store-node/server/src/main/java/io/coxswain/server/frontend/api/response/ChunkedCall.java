@@ -22,15 +22,15 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final CallOrigin origin = ChunkSink.currentCallOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private final WriteClaim claim = new WriteClaim();
-  private @Nullable Pieces chunks;
+  private @Nullable ChunkedMessage chunks;
   private volatile boolean ended;
 
   /// Produces the chunks of one message, including its gRPC length prefix.
-  public interface Pieces {
+  public interface ChunkedMessage {
     /// Sends all chunks.
     ///
     /// @param onDone notified of whether all chunks were written
-    void send(ChunkSink sink, ChunkSink.Sent onDone);
+    void send(ChunkSink sink, ChunkSink.ChunkWriteListener onDone);
 
     /// Returns the length of the message, without the prefix.
     long messageBytes();
@@ -112,7 +112,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   /// Sends the call's one message in chunks: the headers at once, and the chunks when the call is closed with OK.
-  void sendChunked(Pieces message) {
+  void sendChunked(ChunkedMessage message) {
     chunks = message;
     sendHeaders(new Metadata());
   }
@@ -137,7 +137,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Sends the chunked message, if there is one, and then the trailers.
   @Override
   public void close(Status status, Metadata trailers) {
-    Pieces message = chunks;
+    ChunkedMessage message = chunks;
     if (message == null || sink == null || !status.isOk()) {
       super.close(status, trailers);
       return;

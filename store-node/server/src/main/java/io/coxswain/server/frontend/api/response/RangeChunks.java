@@ -19,7 +19,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Serves a `RangeStream` call in chunks, all read at one revision. The next chunk is built only
-/// when the client has read the previous one and the [AnswerBudget] grants memory for it. Called
+/// when the client has read the previous one and the [ResponseBudget] grants memory for it. Called
 /// only on the client's event loop.
 public final class RangeChunks {
   /// The target size of a chunk. Its last key-value pair may exceed it.
@@ -32,7 +32,7 @@ public final class RangeChunks {
   private final RangeRequest request;
   private final Runnable authorize;
   private final LongFunction<ResponseHeader> header;
-  private final AnswerBudget budget;
+  private final ResponseBudget budget;
   private final Replies replies;
   private final ChunkedCall<?, ?> call;
   private final ServerCallStreamObserver<RangeStreamResponse> client;
@@ -44,7 +44,7 @@ public final class RangeChunks {
   private long bytesLeft;
 
   /// The memory for the current chunk, held until the client has read it.
-  private AnswerBudget.@Nullable Grant grant;
+  private ResponseBudget.@Nullable Grant grant;
 
   /// The size of the last chunk sent, or 0 before the first.
   private long lastBytes;
@@ -60,7 +60,7 @@ public final class RangeChunks {
       RangeRequest request,
       Runnable authorize,
       LongFunction<ResponseHeader> header,
-      AnswerBudget budget,
+      ResponseBudget budget,
       Replies replies,
       ChunkedCall<?, ?> call,
       ServerCallStreamObserver<RangeStreamResponse> client) {
@@ -138,7 +138,7 @@ public final class RangeChunks {
   private void sendWhenReady() {
     if (scan != null && !done && !waiting && client.isReady()) {
       releaseChunkMemory();
-      CompletableFuture<AnswerBudget.Grant> reservation =
+      CompletableFuture<ResponseBudget.Grant> reservation =
           budget
               .queueFor(scan.summary().messageBytes())
               .reserve(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
@@ -147,7 +147,7 @@ public final class RangeChunks {
           lastBytes == 0 && reservation.isDone()
               ? Runnable::run
               : replies.loops().backgroundExecutor(call.origin().holder());
-      var _ = reservation.thenAccept(AnswerBudget.Grant::markBuilding);
+      var _ = reservation.thenAccept(ResponseBudget.Grant::markBuilding);
       var _ =
           reservation.whenCompleteAsync(
               (granted, refused) -> {
@@ -163,7 +163,7 @@ public final class RangeChunks {
     }
   }
 
-  private void sendNext(AnswerBudget.Grant granted) {
+  private void sendNext(ResponseBudget.Grant granted) {
     if (done || scan == null) {
       granted.release();
       return;

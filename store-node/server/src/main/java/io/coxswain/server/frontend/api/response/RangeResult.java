@@ -17,7 +17,7 @@ public sealed interface RangeResult {
   }
 
   /// A response that is read from the store chunk by chunk while it is sent, bypassing gRPC.
-  record Chunked(ChunkedCall<?, ?> call, ChunkedCall.Pieces chunks) implements RangeResult {
+  record Chunked(ChunkedCall<?, ?> call, ChunkedCall.ChunkedMessage chunks) implements RangeResult {
     @Override
     public void sendTo(StreamObserver<RangeResponse> client) {
       call.sendChunked(chunks);

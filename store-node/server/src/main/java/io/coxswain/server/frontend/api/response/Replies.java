@@ -65,7 +65,8 @@ public final class Replies {
           CompletableFuture<A> result =
               failure == null ? response.get() : CompletableFuture.failedFuture(failure);
           whenCompleteOnLoop(
-              result, (value, failed) -> completeCall(call, value, failed, Function.<A>identity(), send));
+              result,
+              (value, failed) -> completeCall(call, value, failed, Function.<A>identity(), send));
         });
   }
 

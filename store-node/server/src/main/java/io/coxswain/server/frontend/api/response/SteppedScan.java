@@ -20,7 +20,8 @@ final class SteppedScan {
     return prepared;
   }
 
-  private static void runStep(RangeScan scan, Executor loop, CompletableFuture<RangeScan> prepared) {
+  private static void runStep(
+      RangeScan scan, Executor loop, CompletableFuture<RangeScan> prepared) {
     try {
       if (scan.prepare()) {
         prepared.complete(scan);
@@ -30,7 +31,9 @@ final class SteppedScan {
     } catch (RuntimeException failed) {
       scan.close();
       prepared.completeExceptionally(
-          failed instanceof KvReads.AnswerTooLarge ? TooLarge.SORTED_RANGE.toException() : failed);
+          failed instanceof KvReads.ReadCostExceeded
+              ? TooLarge.SORTED_RANGE.toException()
+              : failed);
     }
   }
 }

@@ -32,35 +32,35 @@ final class TxnCost {
   /// branches that the current state selects.
   ///
   /// @param spentNanos the part of the time limit that authorization takes
-  /// @throws KvReads.AnswerTooLarge if the transaction exceeds the memory or time limit
+  /// @throws KvReads.ReadCostExceeded if the transaction exceeds the memory or time limit
   long responseBytes(TxnRequest txn, long spentNanos) {
     ReadCost left = max.minus(new ReadCost(0, spentNanos));
-    new Comparing(left.nanos()).chargeComparisons(txn);
+    new CompareCostEstimator(left.nanos()).chargeComparisons(txn);
     try {
       ReadCost small =
-          new ReadCost(Math.min(max.bytes(), AnswerBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
-      return new Reading(true, small).bytesOf(reading -> reading.add(txn));
-    } catch (KvReads.AnswerTooLarge _) {
-      return new Reading(false, left).bytesOf(reading -> reading.add(txn));
+          new ReadCost(Math.min(max.bytes(), ResponseBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
+      return new ReadCostEstimator(true, small).bytesOf(reading -> reading.add(txn));
+    } catch (KvReads.ReadCostExceeded _) {
+      return new ReadCostEstimator(false, left).bytesOf(reading -> reading.add(txn));
     }
   }
 
   /// Estimates the size of the previous value that a put returns.
   long responseBytes(PutRequest put) {
-    return new Reading(true, max).bytesOf(reading -> reading.add(put));
+    return new ReadCostEstimator(true, max).bytesOf(reading -> reading.add(put));
   }
 
   /// Estimates the size of the previous values that a delete returns.
   long responseBytes(DeleteRangeRequest delete) {
-    return new Reading(true, max).bytesOf(reading -> reading.add(delete));
+    return new ReadCostEstimator(true, max).bytesOf(reading -> reading.add(delete));
   }
 
   /// Charges every comparison against the time limit, because it is unknown until apply time which
   /// nested ones run.
-  private final class Comparing {
+  private final class CompareCostEstimator {
     private long nanosLeft;
 
-    Comparing(long nanosMax) {
+    CompareCostEstimator(long nanosMax) {
       nanosLeft = nanosMax;
     }
 
@@ -68,7 +68,7 @@ final class TxnCost {
       for (Compare compare : txn.getCompareList()) {
         nanosLeft -= Comparison.estimateNanos(kv, compare, nanosLeft);
         if (nanosLeft < 0) {
-          throw new KvReads.AnswerTooLarge();
+          throw new KvReads.ReadCostExceeded();
         }
       }
       chargeNested(txn.getSuccessList());
@@ -85,16 +85,16 @@ final class TxnCost {
   }
 
   /// Subtracts the read cost of each operation from the remaining limit.
-  private final class Reading {
+  private final class ReadCostEstimator {
     private final boolean allBranches;
     private ReadCost left;
 
-    Reading(boolean allBranches, ReadCost max) {
+    ReadCostEstimator(boolean allBranches, ReadCost max) {
       this.allBranches = allBranches;
       this.left = max;
     }
 
-    long bytesOf(Consumer<Reading> operations) {
+    long bytesOf(Consumer<ReadCostEstimator> operations) {
       long before = left.bytes();
       operations.accept(this);
       return before - left.bytes();

@@ -45,6 +45,7 @@ public record LongPage(Permits permits, long bytes, Supplier<HttpReply> text) im
       return;
     }
     exchange.beginResponse(page.status(), page.headers());
-    exchange.sendChunks(Exchange.splitIntoSlices(page.body()), permit::recordProgress, exchange::endResponse);
+    exchange.sendChunks(
+        Exchange.splitIntoSlices(page.body()), permit::recordProgress, exchange::endResponse);
   }
 }

@@ -104,6 +104,7 @@ public final class Http1 {
         // One read may decode several pipelined requests; this holds them back until the one before
         // is answered.
         new FlowControlHandler(),
-        new Http1Handler(router, new HeldRequest(router.inboundBudget().connections(), connection)));
+        new Http1Handler(
+            router, new HeldRequest(router.inboundBudget().connections(), connection)));
   }
 }

@@ -154,7 +154,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
         new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, HttpCall.MALFORMED);
     // Remove the keep-alive handler, which would close the connection without lingering.
     context.pipeline().remove(HttpServerKeepAliveHandler.class);
-    startExchange(context, unreadable, Unpooled.EMPTY_BUFFER).respond(reply.withHeader("connection", "close"));
+    startExchange(context, unreadable, Unpooled.EMPTY_BUFFER)
+        .respond(reply.withHeader("connection", "close"));
     lingerAndClose(context);
   }
 

@@ -55,7 +55,13 @@ final class Http2Exchange extends Exchange {
   public void writeHead(int status, Map<String, String> headers) {
     var _ =
         h2.encoder()
-            .writeHeaders(context, streamId, responseHeaders(status, headers), 0, false, context.newPromise());
+            .writeHeaders(
+                context,
+                streamId,
+                responseHeaders(status, headers),
+                0,
+                false,
+                context.newPromise());
     h2.flush(context);
   }
 
@@ -135,7 +141,8 @@ final class Http2Exchange extends Exchange {
               origin.holder(),
               target,
               parseContentLength(headers.get("content-length")),
-              flow.createSenderControl(context, streamId, () -> refuse(HttpReply.tooManyRequests())));
+              flow.createSenderControl(
+                  context, streamId, () -> refuse(HttpReply.tooManyRequests())));
     }
 
     /// Parses `content-length`, because gRPC's `Http2Headers` has no numeric getters. Returns -1 if

@@ -94,7 +94,8 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     }
     started.request(1);
     requests.forEach(request -> started.sendMessage(asRequest(request)));
-    if (method.getType().clientSendsOneMessage() || !exchange.streamRequestsTo(this::sendMoreRequests)) {
+    if (method.getType().clientSendsOneMessage()
+        || !exchange.streamRequestsTo(this::sendMoreRequests)) {
       started.halfClose();
     }
   }
@@ -120,7 +121,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   public void onMessage(R message) {
     if (streaming) {
       exchange.runOnLoop(
-          () -> send(new JsonPieces("{\"result\":", message, "}\n"), this::requestNext));
+          () -> send(new JsonChunks("{\"result\":", message, "}\n"), this::requestNext));
     } else {
       response = message;
       requestNext();
@@ -142,7 +143,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     Objects.requireNonNull(call).request(1);
   }
 
-  private void send(JsonPieces text, Runnable written) {
+  private void send(JsonChunks text, Runnable written) {
     if (!begun) {
       begun = true;
       exchange.beginResponse(200, Map.of("content-type", HttpReply.JSON));
@@ -188,7 +189,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     if (whole == null || whole.getSerializedSize() <= WHOLE_BYTES_MAX) {
       exchange.respond(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
     } else {
-      send(new JsonPieces("", whole, ""), exchange::endResponse);
+      send(new JsonChunks("", whole, ""), exchange::endResponse);
     }
   }
 

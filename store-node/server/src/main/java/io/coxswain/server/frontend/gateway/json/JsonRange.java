@@ -38,7 +38,7 @@ final class JsonRange implements ChunkSink {
 
   /// @param chunk whole fields of a `RangeResponse`, in their order
   @Override
-  public void send(ByteString chunk, Sent sent) {
+  public void send(ByteString chunk, ChunkWriteListener sent) {
     ByteString.Output text = ByteString.newOutput(chunk.size());
     try {
       ByteString fields = chunk;
@@ -56,7 +56,9 @@ final class JsonRange implements ChunkSink {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
     exchange.sendChunks(
-        Exchange.splitIntoSlices(text.toByteString()), sent::onProgress, () -> sent.onComplete(true));
+        Exchange.splitIntoSlices(text.toByteString()),
+        sent::onProgress,
+        () -> sent.onComplete(true));
   }
 
   @Override

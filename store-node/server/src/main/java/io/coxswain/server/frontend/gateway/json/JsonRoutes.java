@@ -109,7 +109,8 @@ public final class JsonRoutes implements Handler {
         .collect(
             Collectors.toMap(
                 method -> "/" + method.getFullMethodName(),
-                method -> exchange -> startCall(exchange, method, authenticatingSession(exchange))));
+                method ->
+                    exchange -> startCall(exchange, method, authenticatingSession(exchange))));
   }
 
   /// Returns the TLS session if its certificate may authenticate the request. Requests with an

@@ -99,7 +99,7 @@ public final class ConnectionLimit {
     ChannelFactory<? extends ServerChannel> plain = new ReflectiveChannelFactory<>(kind);
     return () -> {
       ServerChannel listening = plain.newChannel();
-      listening.pipeline().addLast(new Door(allowOverflow));
+      listening.pipeline().addLast(new AdmissionHandler(allowOverflow));
       return listening;
     };
   }
@@ -242,10 +242,10 @@ public final class ConnectionLimit {
   }
 
   /// Applies the limit to each accepted connection, before any other handler sees it.
-  private final class Door extends ChannelInboundHandlerAdapter {
+  private final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     private final int overflowMax;
 
-    Door(boolean allowOverflow) {
+    AdmissionHandler(boolean allowOverflow) {
       overflowMax = allowOverflow ? OVERFLOW_MAX : 0;
     }
 

@@ -145,7 +145,8 @@ public final class InboundBudget {
   /// requests of the holder that uses the most memory.
   private void makeRoomFor(Arrival last) {
     while (isShareExceeded() && (last.state == State.FREE || last.state == State.WAITING)) {
-      if (!incompleteSmallRequests.isEmpty() && incompleteSmallRequests.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
+      if (!incompleteSmallRequests.isEmpty()
+          && incompleteSmallRequests.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
         incompleteSmallRequests.getFirst().refuse();
       } else {
         SequencedSet<Arrival> larger =

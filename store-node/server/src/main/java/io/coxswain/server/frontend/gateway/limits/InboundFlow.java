@@ -44,7 +44,8 @@ public final class InboundFlow implements Http2LocalFlowController {
   ///
   /// @param refuse rejects the request; called on the connection's event loop if the stream is
   ///     still open
-  public InboundBudget.Sender createSenderControl(ChannelHandlerContext context, int streamId, Runnable refuse) {
+  public InboundBudget.Sender createSenderControl(
+      ChannelHandlerContext context, int streamId, Runnable refuse) {
     return new InboundBudget.Sender() {
       @Override
       public void pause() {

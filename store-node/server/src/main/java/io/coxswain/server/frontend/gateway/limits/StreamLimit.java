@@ -95,7 +95,10 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
       return true; // these are trailers
     }
     boolean first = h2.connection().numActiveStreams() <= 1;
-    long bytes = first ? Math.max(0, estimateStreamBytes(headers) - FIRST_BYTES) : estimateStreamBytes(headers);
+    long bytes =
+        first
+            ? Math.max(0, estimateStreamBytes(headers) - FIRST_BYTES)
+            : estimateStreamBytes(headers);
     StreamBudget.Slot slot =
         connections
             .streamBudget()

@@ -12,9 +12,9 @@ final class Inner implements KeyNode {
   static final byte[] NO_SEPARATOR = {};
 
   /// An ownership token. An editor copies a node with a different token before modifying it.
-  static final class Mark {}
+  static final class EditorToken {}
 
-  private final Mark owner;
+  private final EditorToken owner;
 
   private int size;
   private KeyNode[] children;
@@ -28,14 +28,14 @@ final class Inner implements KeyNode {
 
   private int keys;
 
-  Inner(Mark owner) {
+  Inner(EditorToken owner) {
     this.owner = owner;
     this.children = new KeyNode[8];
     this.separators = new byte[8][];
     this.counts = new int[8];
   }
 
-  private Inner(Mark owner, Inner other) {
+  private Inner(EditorToken owner, Inner other) {
     this.owner = owner;
     this.size = other.size;
     this.children = other.children.clone();
@@ -44,7 +44,7 @@ final class Inner implements KeyNode {
     this.keys = other.keys;
   }
 
-  Inner mutableFor(Mark editor) {
+  Inner mutableFor(EditorToken editor) {
     return owner == editor ? this : new Inner(editor, this);
   }
 

@@ -7,10 +7,14 @@ package io.coxswain.server.storage.mvcc.index;
 /// @param version the number of puts since the key was created, from 1; 0 for a tombstone
 /// @param lease the lease ID, or 0 for none
 /// @param storedBytes the size of the stored `KeyValue` message
-public record KeyMeta(long createRevision, Revision modRevision, long version, long lease, int storedBytes) {
+public record KeyMeta(
+    long createRevision, Revision modRevision, long version, long lease, int storedBytes) {
 
   public KeyMeta {
-    if (createRevision < 0 || version < 0 || (createRevision == 0) != (version == 0) || storedBytes < 0) {
+    if (createRevision < 0
+        || version < 0
+        || (createRevision == 0) != (version == 0)
+        || storedBytes < 0) {
       throw new IllegalArgumentException(
           "invalid key metadata: created %d, version %d, %d bytes"
               .formatted(createRevision, version, storedBytes));

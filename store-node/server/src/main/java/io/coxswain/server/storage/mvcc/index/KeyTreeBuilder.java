@@ -14,7 +14,7 @@ public final class KeyTreeBuilder {
   private final List<byte[]> separators = new ArrayList<>();
   private final List<byte[]> keys = new ArrayList<>();
   private final List<KeyMeta> metas = new ArrayList<>();
-  private final Inner.Mark mark = new Inner.Mark();
+  private final Inner.EditorToken mark = new Inner.EditorToken();
   private int pendingBytes;
   private byte[] lastKey = {};
 

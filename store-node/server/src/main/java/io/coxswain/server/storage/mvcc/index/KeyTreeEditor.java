@@ -18,7 +18,7 @@ public final class KeyTreeEditor {
   private static final int SEPARATOR_BYTES_MAX = 512;
 
   private KeyNode root;
-  private Inner.Mark owner = new Inner.Mark();
+  private Inner.EditorToken owner = new Inner.EditorToken();
 
   public KeyTreeEditor(KeyTree tree) {
     root = tree.root();
@@ -26,7 +26,7 @@ public final class KeyTreeEditor {
 
   /// Returns an immutable snapshot of the tree.
   public KeyTree snapshot() {
-    owner = new Inner.Mark();
+    owner = new Inner.EditorToken();
     return new KeyTree(root);
   }
 

@@ -94,8 +94,10 @@ class RedirectPolicyTest {
         new Attempt.Call(ClientKind.GO, CallKind.KEEP_ALIVE, true, CallOrigin.INTERNAL, null);
 
     assertThat(policy.decideNewCall(call.toAttempt(null, now), now)).isEqualTo(SERVE);
-    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ZERO, true, now)).isFalse();
-    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ofSeconds(1), false, now)).isTrue();
+    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ZERO, true, now))
+        .isFalse();
+    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ofSeconds(1), false, now))
+        .isTrue();
   }
 
   @Test
@@ -148,6 +150,7 @@ class RedirectPolicyTest {
     assertThat(tested.shouldAbortCall(call, call.kind(), false, window, false, now)).isFalse();
     now++;
     assertThat(tested.shouldAbortCall(call, call.kind(), false, window, false, now)).isTrue();
-    assertThat(tested.decideNewCall(call.toAttempt(null, now), now)).isInstanceOf(Verdict.Reject.class);
+    assertThat(tested.decideNewCall(call.toAttempt(null, now), now))
+        .isInstanceOf(Verdict.Reject.class);
   }
 }

@@ -51,7 +51,7 @@ class RedirectsTest {
 
   private record UnusedStream(CallOrigin origin) implements ChunkSink {
     @Override
-    public void send(ByteString piece, Sent sent) {
+    public void send(ByteString piece, ChunkWriteListener sent) {
       throw new AssertionError("the response is small");
     }
 

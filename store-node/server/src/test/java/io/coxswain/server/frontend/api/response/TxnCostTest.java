@@ -24,6 +24,6 @@ class TxnCostTest {
 
     assertThat(cost.responseBytes(txn.build(), 0)).isZero();
     assertThatThrownBy(() -> cost.responseBytes(txn.build(), ReadCost.TXN_NANOS / 2))
-        .isInstanceOf(KvReads.AnswerTooLarge.class);
+        .isInstanceOf(KvReads.ReadCostExceeded.class);
   }
 }

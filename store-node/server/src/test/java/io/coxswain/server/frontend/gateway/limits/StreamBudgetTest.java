@@ -121,7 +121,8 @@ class StreamBudgetTest implements Users {
     assertThat(shared.streamPool().capacity()).isEqualTo(250);
 
     waiters.release();
-    assertThat(shared.streamPool().newReservation(Holder.INTERNAL, () -> {}).tryResize(500)).isTrue();
+    assertThat(shared.streamPool().newReservation(Holder.INTERNAL, () -> {}).tryResize(500))
+        .isTrue();
     assertThat(shared.waitingCallPool().capacity()).isEqualTo(250);
   }
 }

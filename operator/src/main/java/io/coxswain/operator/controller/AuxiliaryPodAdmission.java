@@ -1,0 +1,123 @@
+package io.coxswain.operator.controller;
+
+import io.coxswain.operator.resource.EphemeralStorage;
+import io.coxswain.operator.resource.ScratchVolumes;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// Adapts an auxiliary pod to the admission policies, which are detected with server-side dry runs.
+/// The pod gets an `emptyDir` if a read-only root file system is required, and requests ephemeral
+/// storage if the policies allow that.
+final class AuxiliaryPodAdmission {
+  private final KubernetesClient client;
+
+  private enum Verdict {
+    ADMITTED,
+    REJECTED,
+    UNKNOWN
+  }
+
+  AuxiliaryPodAdmission(KubernetesClient client) {
+    this.client = client;
+  }
+
+  Deployment adapt(Deployment wanted) {
+    PodTemplateSpec template =
+        adapt(wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
+    PodTemplateSpec sized =
+        EphemeralStorage.candidateTemplates(wanted, template).stream()
+            .filter(candidate -> isAdmitted(wanted, candidate))
+            .findFirst()
+            .orElse(template);
+    return wanted.edit().editSpec().withTemplate(sized).endSpec().build();
+  }
+
+  /// Whether a dry run admits the candidate template. If the dry run is inconclusive, only the
+  /// backup agent's current storage request counts as admitted, because the agent's running pod may
+  /// itself be exhausting a ResourceQuota.
+  private boolean isAdmitted(Deployment wanted, PodTemplateSpec candidate) {
+    try {
+      client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();
+      return true;
+    } catch (KubernetesClientException failure) {
+      return !PodAdmission.isDefiniteRejection(failure)
+          && currentTemplate(wanted)
+              .map(EphemeralStorage::amounts)
+              .equals(Optional.of(EphemeralStorage.amounts(candidate)));
+    }
+  }
+
+  Pod adapt(Pod wanted) {
+    PodTemplateSpec template =
+        adapt(
+            wanted.getMetadata(),
+            new PodTemplateSpec(wanted.getMetadata(), wanted.getSpec()),
+            // If the dry runs are inconclusive, use a read-only root, which every policy accepts.
+            () -> true);
+    return wanted.edit().withMetadata(template.getMetadata()).withSpec(template.getSpec()).build();
+  }
+
+  /// @param readOnlyIfInconclusive the fallback if the dry runs are inconclusive, for example under an
+  ///     exhausted quota
+  private PodTemplateSpec adapt(
+      ObjectMeta object, PodTemplateSpec wanted, BooleanSupplier readOnlyIfInconclusive) {
+    if (!ScratchVolumes.usesWritableLayer(wanted.getSpec())) {
+      return wanted;
+    }
+    Verdict writable = dryRun(object, wanted);
+    if (writable == Verdict.ADMITTED) {
+      return wanted;
+    }
+    PodTemplateSpec readOnly = ScratchVolumes.withEmptyDir(wanted);
+    boolean required = writable == Verdict.REJECTED && dryRun(object, readOnly) == Verdict.ADMITTED;
+    return required || readOnlyIfInconclusive.getAsBoolean() ? readOnly : wanted;
+  }
+
+  private boolean hasEmptyDir(Deployment wanted) {
+    return currentTemplate(wanted)
+        .filter(pod -> !ScratchVolumes.usesWritableLayer(pod.getSpec()))
+        .isPresent();
+  }
+
+  private Optional<PodTemplateSpec> currentTemplate(Deployment wanted) {
+    return Optional.ofNullable(client.resource(wanted).get())
+        .map(Deployment::getSpec)
+        .map(DeploymentSpec::getTemplate);
+  }
+
+  private static Pod pod(ObjectMeta object, PodTemplateSpec template) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withNamespace(object.getNamespace())
+        .withGenerateName(object.getName() + "-")
+        .withLabels(template.getMetadata().getLabels())
+        .withAnnotations(template.getMetadata().getAnnotations())
+        .endMetadata()
+        .withSpec(template.getSpec())
+        .build();
+  }
+
+  private Verdict dryRun(ObjectMeta object, PodTemplateSpec template) {
+    Pod pod = pod(object, template);
+    try {
+      Pod admitted = client.resource(pod).dryRun().create();
+      // A mutating policy makes the root read-only instead of rejecting the pod.
+      return ScratchVolumes.usesWritableLayer(admitted.getSpec())
+              == ScratchVolumes.usesWritableLayer(pod.getSpec())
+          ? Verdict.ADMITTED
+          : Verdict.REJECTED;
+    } catch (KubernetesClientException failure) {
+      return PodAdmission.REJECTIONS.contains(failure.getCode())
+          ? Verdict.REJECTED
+          : Verdict.UNKNOWN;
+    }
+  }
+}

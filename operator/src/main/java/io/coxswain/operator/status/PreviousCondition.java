@@ -1,0 +1,40 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// A condition as the previous reconcile wrote it. It survives a restart of the operator, so it can tell how long a state has lasted.
+record PreviousCondition(Optional<Condition> condition, Instant now) {
+  static PreviousCondition of(ClusterView view, String type) {
+    return new PreviousCondition(
+        Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
+            .filter(condition -> condition.type().equals(type))
+            .findFirst(),
+        view.now());
+  }
+
+  boolean hasReason(Reason reason) {
+    return condition.filter(found -> found.reason().equals(reason.pascalCase())).isPresent();
+  }
+
+  boolean hasAnyReason(Set<Reason> reasons) {
+    return reasons.stream().anyMatch(this::hasReason);
+  }
+
+  boolean hasStatus(String status) {
+    return condition.filter(found -> found.status().equals(status)).isPresent();
+  }
+
+  boolean hasLasted(Duration duration) {
+    return condition
+        .map(Condition::lastTransitionTime)
+        .filter(since -> !Instant.parse(since).plus(duration).isAfter(now))
+        .isPresent();
+  }
+}
