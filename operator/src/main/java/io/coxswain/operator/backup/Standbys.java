@@ -71,9 +71,11 @@ public final class Standbys {
   }
 
   /// Whether the other cluster of the pair, if there is one, is known to support a feature level.
+  /// A cluster at level 1 does not wait, because no standby can be seeded from it.
   public static boolean remoteSupports(ClusterView view, int level) {
     return view.spec().standby() == null
         || level < CHECKED_LEVEL
+        || FeatureLevels.activeLevel(view).equals(Optional.of(1))
         || report(view).filter(report -> report.getRemoteSupportedLevel() >= level).isPresent();
   }
 }

@@ -8,6 +8,7 @@ import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.assess.rollout.FeatureLevels;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.view.CertificateSources;
@@ -68,6 +69,14 @@ class PairConditionsTest {
     pair.observe(report);
     pair.observe(ReplicatorReport.newBuilder());
     assertThat(pair.condition("ReplicationHealthy")).startsWith("False PrimaryNotFenced");
+  }
+
+  @Test
+  void aClusterAtLevelOneDoesNotWaitForItsStandby() {
+    cluster.version = "0.2.0";
+    pair.start(Role.PRIMARY);
+
+    assertThat(Standbys.remoteSupports(ModelViews.of(cluster), 3)).isTrue();
   }
 
   @Test
