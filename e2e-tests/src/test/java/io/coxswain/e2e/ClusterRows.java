@@ -126,6 +126,14 @@ final class ClusterRows {
             sized + "restore: {from: {backup: a, failedEntry: {index: 1, term: 1}}}",
             Messages.RESTORE_FAILED_ENTRY),
         refused(
+            "an import endpoint without a scheme",
+            sized + "import: {endpoints: [etcd]}",
+            Messages.IMPORT_ENDPOINTS),
+        refused(
+            "a learner URL without a scheme",
+            sized + "import: {endpoints: ['http://a'], learner: {peerURL: importer}}",
+            Messages.IMPORT_PEER_URL),
+        refused(
             "both",
             sized + "restore: {}\nimport: {endpoints: ['http://a']}",
             Messages.RESTORE_OR_IMPORT));

@@ -36,6 +36,10 @@ final class SiteRows {
         refused("a site without a peer URL", site("name: west"), REQUIRED),
         refused("an unknown role", site(JOINS + ", role: Witness"), ENUM),
         refused("a join without endpoints", site(WEST + ", join: {endpoints: []}"), SCHEMA),
+        refused(
+            "a join endpoint without a port",
+            site(WEST + ", join: {endpoints: ['https://a.east']}"),
+            Messages.SITE_JOIN_ENDPOINTS),
         accepted("a joining tie-breaker", site(JOINS + ", role: TieBreaker")),
         refused(
             "a tie-breaker as the first site",
