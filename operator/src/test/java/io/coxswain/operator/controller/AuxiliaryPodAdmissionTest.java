@@ -96,7 +96,7 @@ class AuxiliaryPodAdmissionTest {
 
   private PodTemplateSpec appliedAgent() {
     ClusterView view = ModelViews.of(cluster);
-    KubernetesWriter.Applied applied =
+    ClusterWriter.Applied applied =
         new KubernetesWriter(client)
             .apply(view, new DesiredObjects(List.of(wantedAgent()), List.of(), List.of()));
     assertThat(applied.versions()).hasSize(1);
