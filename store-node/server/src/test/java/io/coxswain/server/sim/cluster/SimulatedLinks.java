@@ -176,7 +176,9 @@ final class SimulatedLinks implements MemberNetwork {
                   if (!life.inbox.isRemoved(self.memberId())
                       && !life.inbox.revealsDataLoss(self.memberId())) {
                     boolean speaks = host.life().filter(now -> now.links == this).isPresent();
-                    if (speaks && other.isAside() != host.isAside()) {
+                    // A wiped member knows of no removal, and its port is open until it is refused.
+                    boolean wiped = other.hasLostItsDisk() && life.core().isEmpty();
+                    if (speaks && !wiped && other.isAside() != host.isAside()) {
                       throw new AssertionError(
                           "%s of one cluster listens to %s of another"
                               .formatted(name, host.name()));
