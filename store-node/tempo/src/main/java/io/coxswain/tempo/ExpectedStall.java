@@ -12,14 +12,16 @@ record ExpectedStall(Stall stall, double perHour) {
 
   static final double HOUR_MILLIS = 3_600_000;
 
-  /// The number of similar stalls that make a series. A host that froze once must not slow every
-  /// failover.
+  /// The number of similar stalls that make a recurring series. A single freeze of a host must not
+  /// raise the election timeout, which would slow every failover.
   private static final int REPEATS_MIN = 3;
 
-  /// A stall counts as a repetition of any stall that is at most this many times as long.
+  /// A shorter stall counts as a repetition of a longer one if their durations differ by at most
+  /// this factor.
   private static final double SIMILAR_FACTOR = 1.5;
 
-  /// A series has ended when it has been quiet for both this long and several of its usual intervals.
+  /// A series of stalls has ended once no stall has occurred for this long, and also for
+  /// [#QUIET_INTERVALS] times the series' median interval.
   private static final long QUIET_MILLIS_MIN = 120_000;
 
   private static final long QUIET_INTERVALS = 4;
@@ -28,8 +30,9 @@ record ExpectedStall(Stall stall, double perHour) {
   /// burst would give an arbitrarily high rate.
   private static final long SPAN_MILLIS_MIN = 15_000;
 
-  /// Selects the stalls that belong to an ongoing series. Much shorter stalls are not part of a
-  /// long stall's series, so ordinary noise does not keep that series alive.
+  /// Selects the stalls that belong to an ongoing series of similar stalls. Much shorter stalls do
+  /// not count as repetitions of a long one, so ordinary noise cannot make a long stall look
+  /// recurring.
   static List<ExpectedStall> selectRecurring(List<Stall> stalls) {
     List<Stall> newestFirst =
         stalls.stream()

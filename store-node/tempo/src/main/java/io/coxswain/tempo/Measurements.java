@@ -52,7 +52,8 @@ public record Measurements(
     return new Measurements(leader, voters, spare, longer, stalls, syncMillis, leases);
   }
 
-  /// Whether the leader has measured its link to every other voter, and each of them has reported. Timeouts are lowered only then.
+  /// Whether the round trip between the leader and every other voter has been measured from both
+  /// ends. Timeouts are lowered only then.
   public boolean isComplete() {
     return leader.isPresent()
         && voters.stream()

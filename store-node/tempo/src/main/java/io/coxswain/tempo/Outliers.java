@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// The search tries every set of voters whose exclusion leaves a quorum, and picks the smallest set
 /// that gives a timeout close to the best possible one.
 final class Outliers {
-  /// A timeout is acceptable up to this multiple of the best one. It is high enough that voters in
-  /// distant regions are not excluded.
+  /// Voters are excluded only if they make the election timeout more than this many times the
+  /// shortest possible one. The factor is high enough to keep voters in distant regions.
   private static final double FACTOR = 10;
 
   /// Hysteresis: an excluded voter is included again only below this fraction of the limit.

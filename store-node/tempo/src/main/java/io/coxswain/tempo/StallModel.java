@@ -16,8 +16,8 @@ import java.util.stream.DoubleStream;
 /// penalty, and a charge for delaying the expiry of leases.
 final class StallModel {
 
-  /// Future stalls vary in length. Modelling each as these multiples of a past stall, weighted by
-  /// `PROBABILITIES`, gives the timeout a margin.
+  /// The assumed lengths of a future stall, as multiples of a past stall's length, weighted by
+  /// `PROBABILITIES`. This spread gives the election timeout a safety margin.
   private static final double[] FACTORS = {0.8, 1, 1.25, 1.6};
 
   private static final double[] PROBABILITIES = {0.25, 0.45, 0.2, 0.1};
@@ -29,9 +29,11 @@ final class StallModel {
   /// commit take one round trip each. The vote takes two fsyncs, and the commit takes one.
   private static final int STEPS_PER_CHANGE = 3;
 
-  /// Caps the fsync latency in the estimated duration of a leader change. A paused member's fsyncs
-  /// look slow, but that member takes no part in electing its successor. Three measured changes
-  /// correct a low estimate, whereas a high estimate prevents the changes that would correct it.
+  /// Caps the fsync latency in the estimated duration of a leader change. A paused leader's fsyncs
+  /// look slow, but it takes no part in electing its successor.
+  ///
+  /// An estimate that is too low is corrected after three measured leader changes. An estimate that
+  /// is too high prevents leader changes, so no measurement would correct it.
   private static final double ESTIMATED_SYNC_MILLIS_MAX = 20;
 
   /// A new leader needs about this long to checkpoint the remaining TTL of an abandoned lease. If

@@ -90,8 +90,9 @@ public final class TempoFormula {
     return best;
   }
 
-  /// The longest timeout that is worth waiting for a stalled leader. Without this limit, the timeout would stay just above pauses that
-  /// keep growing, and every one of them would stop writes for its whole length.
+  /// Returns the longest election timeout that is worth waiting for a stalled leader. Without this
+  /// limit, the timeout would grow along with the leader's pauses, and each pause would block
+  /// writes until it ended.
   long longestWaitMillis(StallModel stalls) {
     return Ladder.roundUpElectionTimeout(stalls.leaderReplacementCostMillis(baselineMillis()));
   }

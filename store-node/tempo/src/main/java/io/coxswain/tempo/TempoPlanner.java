@@ -89,8 +89,8 @@ public final class TempoPlanner {
     if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
       if (isRaiseWanted()
           && (isRaisedByStalls() || memory.raiseWantedMillis() > ROUND_TRIP_RAISE_DELAY_MILLIS)) {
-        // An increase caused by a starting member adds no backoff, so it is reverted soon after the
-        // member has settled.
+        // If a starting member caused the stalls, raise the timeouts without extending the backoff.
+        // They are then lowered soon after the member has caught up.
         boolean temporary = input.disturbed() && isRaisedByStalls();
         return planChange(
             targetWithReason(raisedTiming()),

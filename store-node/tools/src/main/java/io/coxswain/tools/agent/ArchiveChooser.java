@@ -27,7 +27,8 @@ final class ArchiveChooser {
   /// members eventually discard the entries that proved the difference.
   private final Map<Integer, OtherHistory> otherHistories = new HashMap<>();
 
-  /// The archive that waits to be checked because the members are unavailable, or null.
+  /// The archive that cannot be compared with the cluster yet because the members are unavailable,
+  /// or null.
   private volatile @Nullable Listing unconfirmed;
 
   private record Listing(Archive archive, List<Manifest> backups) {}

@@ -18,8 +18,8 @@ final class ArchiveWriter {
   private final SnapshotTaker snapshots;
   private final ChainVerifier verifier;
 
-  /// The last range of archived log that was contiguous with a backup. It stays restorable while a
-  /// later range still waits for its snapshot.
+  /// The last range of the archived Raft log that could be replayed onto a backup. After a gap in
+  /// the log, this range is still reported as restorable until a new snapshot is stored.
   private LogShipper.Coverage lastRestorable = new LogShipper.Coverage(0, Instant.EPOCH);
 
   ArchiveWriter(
@@ -53,7 +53,7 @@ final class ArchiveWriter {
   synchronized void fillReport(AgentReport.Builder report) {
     report.setLocation(archive.location());
     if (guard.hasRefused()) {
-      return; // The backups of a refused archive cannot restore this cluster.
+      return; // The guard rejected this archive, so its backups cannot restore this cluster.
     }
     snapshots.fillReport(report);
     verifier.fillReport(report);

@@ -173,7 +173,8 @@ final class ChainVerifier {
   }
 
   private void recordInconclusive(Problem.Kind kind, String cause) {
-    // The log shipper reports an outage of the members, and stops reporting it as soon as it ends.
+    // Do not report unreachable members here. The log shipper already reports them, and clears its
+    // report as soon as they respond again.
     boolean outage = kind == Problem.Kind.MEMBERS && !guard.lastReadSucceeded();
     if (!outage && ++inconclusiveInARow >= INCONCLUSIVE_MAX) {
       notBefore = parts.clock().instant().plus(AFTER_FAILURE.first());

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Only one thread may call [#readLog]; the other methods are thread-safe.
 final class HistoryGuard {
-  /// If the pause between two reads exceeds this, the entries are compared with the archive again.
-  /// Within this time, a cluster cannot be replaced and catch up without causing a failed read.
+  /// If more time than this passes between two log reads, the members' entries are compared with
+  /// the archive again. A shorter pause is safe: the cluster cannot be replaced and catch up that
+  /// fast without a read failing.
   private static final Duration UNCHECKED_PAUSE_MAX = Duration.ofSeconds(5);
 
   private final Source source;

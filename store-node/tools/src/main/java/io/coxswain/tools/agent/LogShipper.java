@@ -34,8 +34,8 @@ final class LogShipper {
   /// The polling interval, which is also the precision of point-in-time recovery.
   private static final Duration READ_EVERY = Duration.ofMillis(250);
 
-  /// A response with this many entries shortens the polling interval, because members retain only
-  /// about 5000 entries behind a flush.
+  /// After a response with this many entries, the shipper polls faster so that it misses none. When
+  /// a member flushes its state store, it keeps only about 5000 older entries.
   private static final int MANY_ENTRIES = 200;
 
   private static final Duration READ_EVERY_UNDER_LOAD = Duration.ofMillis(50);
@@ -89,8 +89,8 @@ final class LogShipper {
     this.clock = clock;
   }
 
-  /// The lowest snapshot index that the log being read can be replayed onto, or empty before
-  /// reading starts.
+  /// Returns the Raft index after which the shipped log has no gap, or empty before reading starts.
+  /// The log can be replayed onto a snapshot at this index or later.
   synchronized Optional<Long> startIndex() {
     return Optional.ofNullable(read).map(Coverage::afterIndex);
   }
@@ -104,7 +104,7 @@ final class LogShipper {
     return uploadedIndex;
   }
 
-  /// All entries that were read up to this index are in the archive.
+  /// Returns the highest Raft index up to which no entry is waiting for upload.
   synchronized long storedIndex() {
     return waiting.isEmpty() ? lastIndex : waiting.getFirst().first - 1;
   }
@@ -129,8 +129,8 @@ final class LogShipper {
           .log(
               "the archived Raft log has a gap because the members have discarded the next entry;"
                   + " the agent will take a new snapshot");
-      // Skip the digest: at this write rate, the members would discard more entries while it is
-      // computed.
+      // Continue without a digest of the preceding entries. At this write rate, the members would
+      // discard more entries while the agent computed it.
       startRange(response.getAppliedIndex(), response.getAppliedIndex(), LogDigest.UNKNOWN);
     } else {
       spool(response, requestedAt);
@@ -152,7 +152,8 @@ final class LogShipper {
     if (guard.isBackupConfirmed(backups.getLast(), end) || end == appliedIndex) {
       startRange(backups.getLast().getIndex(), end, guard.digestAt(end));
     } else {
-      // Leave a gap, so that the entries cannot be replayed onto a snapshot of another history.
+      // The newest backup may belong to another Raft history. Leave a gap in the archived log, so
+      // that new entries cannot be replayed onto that backup.
       startRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
     }
   }

@@ -12,7 +12,7 @@ record MemberLog(Source source) {
   enum Comparison {
     SAME,
     DIFFERENT,
-    /// The members have discarded the entries, or all of them are empty.
+    /// No comparison is possible: the members have discarded the entries, or all entries are empty.
     UNKNOWN
   }
 

@@ -275,7 +275,8 @@ final class SnapshotTaker {
     if (policy.paused() || backups.isEmpty() || hasNothingToPrune(now)) {
       return;
     }
-    refreshBackups(); // a backup that retention would keep may have been deleted
+    // List the backups again, because one that retention would keep may have been deleted.
+    refreshBackups();
     List<Manifest> kept = policy.retention().backupsToKeep(backups, now);
     if (!kept.isEmpty()) {
       archive.prune(kept, backups.stream().filter(backup -> !kept.contains(backup)).toList());

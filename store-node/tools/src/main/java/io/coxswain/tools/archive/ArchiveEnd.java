@@ -44,7 +44,8 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
     return end;
   }
 
-  /// The incarnations that these manifests name. An agent writes only one into an archive.
+  /// Returns the cluster incarnation IDs in these manifests. An agent writes only one such ID into
+  /// an archive.
   public static Set<Long> incarnations(List<Manifest> backups) {
     return backups.stream()
         .map(Manifest::getIncarnation)

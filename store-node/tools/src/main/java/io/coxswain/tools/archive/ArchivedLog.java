@@ -15,8 +15,8 @@ public record ArchivedLog(Archives archives) {
 
   /// Visits the entries that follow an index, up to the first gap.
   ///
-  /// @param clusterId excludes the archive from before a quorum recovery, which has the same
-  ///     incarnation below feature level 3
+  /// @param clusterId selects the archives to read. The incarnation ID is not enough, because below
+  ///     feature level 3 a quorum recovery does not change it
   /// @return whether any entry was visited
   public boolean visitAfter(long clusterId, long incarnation, long index, Visitor visitor)
       throws IOException {

@@ -116,9 +116,9 @@ final class Replay {
     }
   }
 
-  /// Returns the longest prefix of `entries` that cannot pass the target revision, but at least one
-  /// entry. An entry of a standby or an import can create many revisions, so its size in bytes
-  /// serves as the upper bound.
+  /// Returns the leading entries that can be applied without exceeding the target revision, but at
+  /// least one. On a standby or during an import, one entry can create many revisions, so this
+  /// assumes one revision per byte as an upper bound.
   private List<ByteString> entriesWithinTarget(List<ByteString> entries) {
     long revisionsLeft = target.revisionMax() - replica.revision();
     for (int i = 0; i < entries.size(); i++) {
@@ -146,8 +146,9 @@ final class Replay {
       throw new Mismatch(segment, "belongs to another incarnation of the cluster");
     }
     incarnation = batch.getIncarnation();
-    // A lagging agent can record the incarnation ID on entries from before the feature level was
-    // raised. Only a batch with a revision shows that the agent had caught up.
+    // A batch's incarnation ID does not prove that the ID was assigned by then: a lagging agent can
+    // also record it on entries from before the feature level was raised. A batch that has a
+    // revision does prove it, because the agent had caught up.
     incarnationAssigned |= batch.getRevision() != 0;
   }
 

@@ -73,7 +73,8 @@ final class RestoreOptions {
   private List<String> restoreArguments(Path file, long revisionsBehind) {
     List<String> arguments = new ArrayList<>(List.of("--from=" + file));
     if (bump != 0) {
-      // Also skip the revisions of an earlier restore, which clients may have seen.
+      // Add `revisionsBehind` to the bump, because clients may have seen the higher revisions of a
+      // cluster that was restored earlier.
       arguments.addAll(List.of("--mark-compacted", "--bump-revision=" + (bump + revisionsBehind)));
     }
     arguments.addAll(flags);

@@ -29,7 +29,8 @@ final class TokenOptions {
         .or(() -> Optional.ofNullable(System.getenv(VARIABLE)).map(token -> () -> token));
   }
 
-  /// The secret that the token is derived from. With a file, it is never sent over the network.
+  /// Returns the secret that the bearer token is derived from. A secret that comes from a file is
+  /// never sent over the network.
   byte[] secret() throws IOException {
     return file == null
         ? String.valueOf(System.getenv(VARIABLE)).getBytes(UTF_8)

@@ -24,8 +24,8 @@ public final class Target {
     return remote;
   }
 
-  /// Returns the new cluster's import position. No earlier request that is still in flight can
-  /// change it.
+  /// Returns how far the new cluster has applied the import. Earlier requests that are still in
+  /// flight cannot change this position afterwards.
   public ImportResponse position() throws IOException {
     if (position == null) {
       ImportState found = send(ImportRequest.newBuilder()).getState();

@@ -22,8 +22,8 @@ final class GuardedWriter {
 
   private static final int TXN_BYTES_MAX = 256 << 10;
 
-  /// A prefix with more keys gets no range comparison, because every member scans the whole range
-  /// while other writes wait.
+  /// The most keys in a prefix for which a transaction checks the whole prefix for concurrent
+  /// writes. That check makes every member scan the prefix while other writes wait.
   private static final int COMPARED_KEYS_MAX = 10_000;
 
   private final LiveCluster cluster;
@@ -44,7 +44,7 @@ final class GuardedWriter {
     this.revision = revision;
   }
 
-  /// The transaction for one key.
+  /// Builds the conditional transaction that puts or deletes one key.
   static TxnRequest toTxn(PrefixDiff.Difference difference) {
     KeyValue wanted = difference.wanted();
     RequestOp.Builder write = RequestOp.newBuilder();

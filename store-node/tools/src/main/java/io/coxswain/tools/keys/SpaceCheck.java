@@ -31,7 +31,8 @@ final class SpaceCheck {
   /// The memory overhead per key in a member.
   private static final int KEY_MEMORY_BYTES = 40;
 
-  /// Large tenants with limits cannot use the last fifth of the key memory.
+  /// A fifth of the key index memory is reserved for small tenants. A large tenant that has a byte
+  /// or key limit cannot use that reserve.
   private static final int KEY_MEMORY_RESERVE_DIVISOR = 5;
 
   private final SpaceStatus space;

@@ -32,8 +32,9 @@ final class Epochs {
         .anyMatch(incarnation -> Incarnations.isCurrentOrEarlier(other, incarnation));
   }
 
-  /// Whether the last promotion of `promoted` supersedes the current epoch of `other`. If `other`
-  /// is a replicating standby, its epoch is determined by the position that it has replayed.
+  /// Whether `promoted` was last promoted after the current epoch of `other` began. If `other` is a
+  /// replicating standby, this instead checks that the promotion comes after the log position that
+  /// `other` has replayed.
   static boolean hasLaterPromotion(StandbyStatus promoted, StandbyStatus other) {
     Promotion promotion = promoted.getState().getPromotion();
     LogPosition replayed = other.getState().getPrimary();

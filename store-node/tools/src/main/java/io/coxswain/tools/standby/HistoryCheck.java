@@ -17,7 +17,8 @@ final class HistoryCheck {
   /// @throws Conflict if they differ
   static boolean compareHashes(Pair pair, Match match) throws IOException {
     long revision = match.local().getRevision();
-    // The standby was read first, so the primary can be behind it only if it has lost writes.
+    // The standby's revision was read before the primary's, so the primary's can be lower only if
+    // the primary has lost writes.
     requireNoDivergence(match.remote().getRevision() >= revision, pair, match);
     Optional<HashKVResponse> theirs = pair.remote().hash(revision);
     if (theirs.isEmpty()) {
@@ -31,9 +32,9 @@ final class HistoryCheck {
     return true;
   }
 
-  /// Records a divergence and throws, unless `same` holds.
+  /// Records a divergence and throws, unless `same` is true.
   ///
-  /// @param match the state of the pair before the evidence was read
+  /// @param match the state of both clusters before they were compared
   static void requireNoDivergence(boolean same, Pair pair, Match match) throws IOException {
     if (same) {
       return;

@@ -26,7 +26,8 @@ public final class LostWrites {
   private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
   private static final Duration WATCH_TIMEOUT = Duration.ofMinutes(30);
 
-  /// A member ignores a progress request while the watcher is catching up, so it is repeated.
+  /// The interval between watch progress requests. They are repeated because a member ignores them
+  /// while the watcher is catching up.
   private static final Duration PROGRESS_EVERY = Duration.ofMillis(200);
 
   private final Consumer<Event> events;
@@ -64,7 +65,8 @@ public final class LostWrites {
       throw new Conflict(
           "the previous primary is not fenced yet; start standby run for the new primary");
     }
-    // After a quorum recovery, the fenced cluster may have reused revisions that its successor has.
+    // After a quorum recovery, the fenced cluster may have reused revision numbers that the
+    // promoted cluster had already replicated. Those revisions count as lost too.
     long kept =
         Incarnations.findEarlier(old, predecessor)
             .map(EarlierIncarnation::getRevision)
@@ -121,7 +123,7 @@ public final class LostWrites {
     }
     if (response.getEventsCount() > 0) {
       response.getEventsList().forEach(events);
-      // After a fragment, the last revision may be incomplete.
+      // If the watch response is a fragment, more events of its last revision may follow.
       long revision = response.getEventsList().getLast().getKv().getModRevision();
       next = response.getFragment() ? revision : revision + 1;
     } else if (!response.getCreated()) {

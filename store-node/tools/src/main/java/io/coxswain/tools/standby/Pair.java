@@ -31,7 +31,8 @@ public record Pair(Cluster local, Cluster remote, PairMemory memory) {
     return other;
   }
 
-  /// Whether a cluster has kept its incarnation, role and epoch, and has not attached to a primary.
+  /// Whether two statuses of one cluster have the same incarnation ID, role and last promotion, and
+  /// agree on whether the cluster is attached to a primary.
   static boolean isSamePhase(StandbyStatus before, StandbyStatus after) {
     return before.getIncarnation() == after.getIncarnation()
         && before.getState().getRole() == after.getState().getRole()

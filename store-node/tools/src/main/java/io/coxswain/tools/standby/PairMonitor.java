@@ -41,7 +41,7 @@ public final class PairMonitor {
     if (following.isPresent()) {
       var _ = SpaceAlarms.disarmIfRepaired(pair);
       if (++checksSinceComparison >= CHECKS_PER_COMPARISON) {
-        // A comparison without a result is repeated after a tenth of the period.
+        // If the hash comparison is inconclusive, repeat it after a tenth of the usual interval.
         checksSinceComparison -= CHECKS_PER_COMPARISON / 10;
         if (HistoryCheck.compareHashes(pair, following.get())) {
           checksSinceComparison = 0;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// The states of a pair and the transitions that they allow, as pure functions of both clusters'
 /// statuses. Each row is tried with the clusters in both orders, so both sites find the same state.
 public final class PairTable {
-  /// The action that a replicator applies to the second cluster of a matching row.
+  /// The action that a [Row] prescribes. The replicator applies it to [Match#second()].
   enum Action {
     NONE,
     ATTACH,
@@ -23,14 +23,17 @@ public final class PairTable {
     FENCE
   }
 
-  /// @param text a format for the names of the first and the second cluster
+  /// One rule of the table: a condition on the statuses of two clusters, with the resulting state
+  /// and action.
+  ///
+  /// @param text a message format whose arguments are the names of the first and the second cluster
   record Row(
       PairState state,
       BiPredicate<StandbyStatus, StandbyStatus> condition,
       Action action,
       String text) {}
 
-  /// The first matching row applies.
+  /// The rules that determine a pair's state. The first row whose condition holds applies.
   private static final List<Row> ROWS =
       List.of(
           new Row(
@@ -100,7 +103,8 @@ public final class PairTable {
 
   private PairTable() {}
 
-  /// A row, and the clusters in the order in which they match it.
+  /// The table row that applies to a pair, with both clusters' statuses in the order that satisfies
+  /// the row's condition.
   record Match(Row row, StandbyStatus first, StandbyStatus second, boolean localIsSecond) {
     PairState state() {
       return row.state();
@@ -171,8 +175,8 @@ public final class PairTable {
   }
 
   private static boolean supersedes(StandbyStatus first, StandbyStatus second) {
-    // Both promotions can appear to be the later one, but only if a cluster has reused log indexes
-    // within one incarnation.
+    // Check both directions: if a cluster has reused log indexes within one incarnation, each
+    // cluster's promotion can appear to be later than the other's.
     return isPrimary(first)
         && !isFenced(second)
         && Epochs.hasLaterPromotion(first, second)

@@ -143,10 +143,11 @@ public final class Promoter {
     }
   }
 
-  /// Promotes without the primary. Its writes that were not replayed are lost.
+  /// Promotes the local cluster without the primary's cooperation. Writes that the local cluster
+  /// has not replayed are lost.
   ///
-  /// @param bumpRevision added to the highest revision that is known of either cluster
-  /// @param unfence the consent to promote a fenced cluster
+  /// @param bumpRevision added to the highest known revision of either cluster
+  /// @param unfence whether to allow the promotion of a fenced cluster
   public void forcePromotion(long bumpRevision, boolean unfence) throws IOException {
     StandbyStatus local = pair.local().describe();
     Optional<StandbyStatus> remote = pair.remote().describeWithShortTimeout();
@@ -158,8 +159,8 @@ public final class Promoter {
             "this cluster was not promoted, because its successor responds: " + match.message());
       }
       if (match.state() == PairState.ATTACHING && match.localIsSecond()) {
-        // Attach first, so that the forced promotion is ordered after the other cluster's
-        // promotion.
+        // Attach to the remote primary first, so that the forced promotion counts as later than
+        // that primary's own promotion.
         replicator.attach(match);
       }
     }
@@ -200,7 +201,8 @@ public final class Promoter {
   }
 
   private long highestKnownRevision(StandbyStatus local) {
-    // A fence below feature level 3 has no revision, so assume that the successor used the default.
+    // Below feature level 3, a fenced cluster does not record its successor's revision. Assume that
+    // the successor used the default revision bump.
     long successor =
         PairTable.isFenced(local) && !local.getState().hasFence()
             ? local.getRevision() + BUMP_REVISION

@@ -19,9 +19,9 @@ import java.util.OptionalLong;
 /// Executes the automatic transitions of the [PairTable], one step at a time. Not thread-safe,
 /// except for [#status()].
 public final class Replicator {
-  /// The minimum size of the replay window, in entries. A member accepts a range deletion or a
-  /// lease revocation only on its own. The window then shrinks, so that a long run of such entries
-  /// is not resent with every request.
+  /// The minimum size of the replay window, which limits the entries in one request. A member
+  /// accepts a range deletion or a lease revocation only on its own. The window shrinks at such an
+  /// entry, so that a long run of them is not resent with every request.
   private static final int WINDOW_MIN = 16;
 
   /// A step reads the log up to this many times, so that a standby that is catching up does not
@@ -122,7 +122,8 @@ public final class Replicator {
       throw new IOException(
           "the remote members belong to different histories; check --remote-endpoints");
     }
-    // The position was read first, so the primary can be behind it only if it has lost entries.
+    // The standby's replay index was read before the primary's applied index, so the primary's can
+    // be lower only if the primary has lost entries.
     HistoryCheck.requireNoDivergence(log.getAppliedIndex() >= at.getIndex(), pair, match);
     if (match.state() == PairState.FOLLOWING
         && !comparedClusterId.equals(OptionalLong.of(log.getClusterId()))) {
@@ -204,7 +205,8 @@ public final class Replicator {
           || !SpaceAlarms.disarmIfRepaired(pair)) {
         throw failed;
       }
-      // Retry immediately, because a member that is still full soon raises the alarm again.
+      // The NOSPACE alarm was just disarmed. Retry immediately, before a member that is still full
+      // raises it again.
       status = pair.local().applyChange(change);
     }
   }

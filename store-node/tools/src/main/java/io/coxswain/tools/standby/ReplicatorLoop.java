@@ -15,7 +15,8 @@ import java.util.function.ToDoubleFunction;
 
 /// Runs a [Replicator] and a [PairMonitor] continuously, and reports their results.
 public final class ReplicatorLoop {
-  /// Each poll is a linearizable read in both clusters.
+  /// The polling interval while the local cluster is a standby. Each poll costs a linearizable read
+  /// in both clusters.
   private static final Duration STANDBY_POLL = Duration.ofMillis(100);
 
   private static final Duration PRIMARY_POLL = Duration.ofMillis(500);
@@ -72,7 +73,7 @@ public final class ReplicatorLoop {
     try {
       progress = replicator.step();
     } finally {
-      // A primary has all writes, whatever the other cluster responds.
+      // A local primary has all writes, so it counts as caught up even if the step failed.
       if (progress == Replicator.Progress.CURRENT || isPrimary(replicator.status())) {
         caughtUpAtNanos = began;
         caughtUp = true;

@@ -71,7 +71,8 @@ public final class TakeoverCheck {
     checkLimit("--max-txn-ops", standby.getMaxTxnOps(), primary.getMaxTxnOps());
   }
 
-  /// A limit is 0 if the member's release does not report it.
+  /// Checks that a request limit of the standby is at least the primary's. A limit is 0 if the
+  /// member's release does not report it.
   private void checkLimit(String flag, long standby, long primary) {
     addObstacleUnless(
         standby == 0 || standby >= primary,

@@ -58,7 +58,8 @@ public record StorageRelay(DirectoryStore store, Secret secret) implements HttpH
         OutputStream out =
             cipher(secret).newEncryptingStream(exchange.getResponseBody(), key.getBytes(UTF_8));
         content.transferTo(out);
-        // Closing marks the content as complete, so it must not happen after a failed read.
+        // Close the encrypting stream only after a successful copy, because closing marks the
+        // content as complete.
         out.close();
       } catch (GeneralSecurityException failed) {
         throw new IOException(key + " cannot be encrypted", failed);

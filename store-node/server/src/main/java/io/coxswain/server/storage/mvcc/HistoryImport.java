@@ -60,7 +60,8 @@ public final class HistoryImport {
   public void add(StateStore.Batch batch, ByteString revisionKey, KeyValue stored) {
     HistoryKey at = decode(revisionKey);
     long main = at.revision().main();
-    // A marker can have revision 1, because etcdutl bumps an empty store from revision 0.
+    // A revision marker (the keyless record of `--bump-revision`) can have revision 1, because
+    // etcdutl bumps an empty store from revision 0.
     boolean isMarker = stored.getSerializedSize() == 0 && !at.tombstone() && main <= compacted;
     require(
         at.revision().compareTo(last) > 0 && (isMarker || main > Counters.INITIAL.revision()),
@@ -116,8 +117,9 @@ public final class HistoryImport {
         stored.getSerializedSize());
   }
 
-  /// Adds a revision marker. It supersedes the previous marker like a new version of a key, but has
-  /// no key index entry, so reads never return it.
+  /// Adds a revision marker: the keyless record that `--bump-revision` writes. A marker supersedes
+  /// the previous one like a new version of a key. It has no key index entry, so reads never return
+  /// it.
   private void addMarker(StateStore.Batch batch, Revision at) {
     KeyMeta meta = new KeyMeta(at.main(), at, 1, 0, 0);
     counters =

@@ -85,13 +85,13 @@ final class HistoryRecord {
     return previous;
   }
 
-  /// Returns the total size of all records superseded up to this one. That many bytes have been
-  /// freed in total once the store is compacted here.
+  /// Returns the running total of the bytes in overwritten or deleted records, as of this record.
+  /// Compacting the history up to this record frees that many bytes, counting earlier compactions.
   long supersededBytes() {
     return supersededBytes;
   }
 
-  /// Parses the stored message. That of a tombstone has only the key.
+  /// Parses the stored `KeyValue` message. For a tombstone, only its key is set.
   KeyValue keyValue() {
     try {
       return KeyValue.parser().parseFrom(encoded, messageStart, storedBytes());

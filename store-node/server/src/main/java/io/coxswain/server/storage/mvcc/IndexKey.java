@@ -44,7 +44,9 @@ final class IndexKey {
     return encodePrefix(key, (byte) (END + 1), 0);
   }
 
-  /// Whether an index entry belongs to a key, where `first` is the result of [#lowerBound] for it.
+  /// Whether an index entry belongs to a user key.
+  ///
+  /// @param first the [#lowerBound] of the user key
   static boolean belongsTo(byte[] encoded, byte[] first) {
     return encoded.length == first.length + REVISION_BYTES
         && Arrays.equals(encoded, 0, first.length, first, 0, first.length);

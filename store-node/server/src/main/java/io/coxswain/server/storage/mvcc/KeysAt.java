@@ -163,7 +163,7 @@ sealed interface KeysAt {
         boolean positioned = cursor.next();
         while (positioned) {
           byte[] key = IndexKey.keyOf(cursor.key());
-          // The newest entry of the key that is not newer than the revision.
+          // Seek to the key's newest index entry at or before the revision.
           positioned = skipTo(cursor, IndexKey.seekKeyAt(key, revision));
           boolean found = positioned && IndexKey.belongsTo(cursor.key(), IndexKey.lowerBound(key));
           if (!visitor.visit(key, found ? metaIfLive(cursor.value()) : null)) {

@@ -76,7 +76,9 @@ final class KvHash {
     byte[] key = record.keyValue().getKey().toByteArray();
     KeyMeta latest = published.keys().get(key);
     if (latest != null && latest.modRevision().equals(at.revision())) {
-      return true; // still the latest version, so it was current at both revisions
+      // The record is the key's latest version, so it was current at both the compacted and the
+      // hashed revision.
+      return true;
     }
     return isCurrentAt(published.compacted(), key, at.revision())
         && (noLiveKeys || isCurrentAt(revision, key, at.revision()));

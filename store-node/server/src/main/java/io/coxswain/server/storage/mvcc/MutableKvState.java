@@ -34,8 +34,8 @@ final class MutableKvState {
   private PublishedKvState published;
   private @Nullable Txn open;
 
-  /// The store has all changes below this revision, and [#pendingChanges] has all above it. The revision
-  /// itself may be divided between them.
+  /// The boundary between written and pending changes. Lower revisions are in the state store, and
+  /// higher ones are in [#pendingChanges]. The changes of this revision may be in either.
   private long writtenTo;
 
   /// @param index the memory estimate, which must already include `keys`
@@ -164,7 +164,7 @@ final class MutableKvState {
       return counters.supersededBytes();
     }
     if (revision <= Counters.INITIAL.revision()) {
-      return 0; // nothing had been written
+      return 0; // no record exists at the initial revision
     }
     return pending.supersededBytesAt(revision).orElseGet(() -> history.supersededBytesAt(revision));
   }

@@ -188,7 +188,8 @@ public final class MvccStore implements KvReads, KvWrites {
         if (published.compacted() <= now.revision()) {
           return scans.add(scan(query, heldBytesMax, now, view));
         }
-        view.close(); // this state was compacted in the meantime, so retry with the newer one
+        // A compaction has passed this state's revision, so retry with the newest published state.
+        view.close();
       } catch (RuntimeException failed) {
         view.close();
         throw failed;
@@ -234,8 +235,8 @@ public final class MvccStore implements KvReads, KvWrites {
             ? reading.read(currentReader, new KeysAt.OfTree(now.keys()), now.revision())
             : readHistorical(query, now, reading);
       } catch (CompactedDuringRead e) {
-        // If this state was compacted during the read, retry with the newer one. Otherwise the
-        // missing record means that the store is corrupt.
+        // A history record is missing. If a compaction passed this state's revision during the
+        // read, retry with the newest published state. Otherwise the store is corrupt.
         if (published.compacted() <= now.revision()) {
           throw StateDamage.fault(
               "a history record at or before revision %d is missing".formatted(now.revision()));

@@ -26,7 +26,8 @@ final class RecentTrees {
   /// tree retain about one more leaf (2 KB).
   static final int REVISIONS_BACK_MAX = 10_000;
 
-  /// The memory limit of the cached tree, for revisions that changed many keys or long keys.
+  /// The memory limit of the cached tree. It matters when the undone revisions changed many keys or
+  /// long keys.
   private static final long BYTES_BACK_MAX = 24L << 20;
 
   /// The time limit for a reconstruction, as in [ReadCost#nanos()]. Without it, large values or
@@ -102,7 +103,8 @@ final class RecentTrees {
           return null;
         }
         nanos += ReadCost.nanosOfValue(record.keyValue().getSerializedSize());
-        // Only a key's first change after `revision` points to its record at `revision`.
+        // Undo only the first change of each key after `revision`. That change points back to the
+        // record that was current at `revision`.
         if (seen.add(key)) {
           nanos += revertKey(editor, view, key.toByteArray(), record.previous());
         }
@@ -116,6 +118,8 @@ final class RecentTrees {
     return new CachedKeyTree(revision, editor.snapshot(), replacedBefore + bytesLeft);
   }
 
+  /// Resets a key in the tree to its record at `previous`, or removes the key if it had none.
+  ///
   /// @return the estimated time spent, as in [ReadCost#nanos()]
   private long revertKey(
       KeyTreeEditor editor, StateStore.View view, byte[] key, Revision previous) {

@@ -62,8 +62,8 @@ final class TenantAccount {
     }
     TenantAccount account = new TenantAccount(stored.build());
     account.countKeys(tree);
-    // A zero total masks the stored totals of an earlier tenant with this name, until the batch
-    // that deletes them is written.
+    // A deleted tenant with the same name may still have running totals in the store, until the
+    // batch that deletes them is written. This zero total hides them.
     account.unwritten.put(0L, 0L);
     return account;
   }

@@ -86,7 +86,8 @@ public final class TenantAccounts {
     return tenants;
   }
 
-  /// The usage including unpublished changes. It is valid until the next change.
+  /// Returns the tenants' space usage, including unpublished changes. The result is valid until the
+  /// next change.
   public TenantSpace space() {
     return new TenantSpace(tenants, tenant -> accountOf(tenant).usage(), keys.current());
   }
@@ -123,9 +124,10 @@ public final class TenantAccounts {
     return true;
   }
 
-  /// Counts a bounded part of the history for all tenants whose count has not reached the current revision.
+  /// Runs one bounded step of measuring the tenants' existing MVCC history. Tenants whose history
+  /// is already counted up to the current revision are skipped.
   ///
-  /// @param batch must not hold changes of keys
+  /// @param batch must not contain key changes
   public void countHistory(StateStore.Batch batch) {
     List<TenantAccount> counting =
         accounts.values().stream().filter(TenantAccount::isCountingHistory).toList();
@@ -187,8 +189,8 @@ public final class TenantAccounts {
     changed.forEach(account -> account.writeTotals(batch));
   }
 
-  /// Publishes the changed usage, and returns a thread-safe view. The view's keys are fixed, but
-  /// its usage also reflects later calls of this method.
+  /// Publishes the usage of the changed accounts, and returns a thread-safe view. The view always
+  /// reads keys from `tree`, but reports the most recently published usage.
   TenantSpace publish(KeyTree tree) {
     if (tenants.isEmpty()) {
       return TenantSpace.NONE;

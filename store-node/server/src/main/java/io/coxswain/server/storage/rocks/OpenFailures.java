@@ -22,7 +22,7 @@ final class OpenFailures {
 
   private OpenFailures() {}
 
-  /// Opens a directory.
+  /// One attempt to open a RocksDB directory.
   interface Attempt<T> {
     T run() throws RocksDBException;
   }

@@ -207,7 +207,8 @@ final class RocksStateStore implements StateStore {
     try (Checkpoint checkpoint = Checkpoint.create(db)) {
       Path target = root.resolve(directory);
       checkpoint.createCheckpoint(target.toString());
-      RocksStateStores.syncParent(target); // RocksDB fsyncs only the directory's contents
+      // RocksDB fsyncs the checkpoint's contents, but not its entry in the parent directory.
+      RocksStateStores.syncParent(target);
     } catch (RocksDBException e) {
       throw classifyWriteFailure("make a checkpoint in " + directory, e);
     } finally {
@@ -242,10 +243,11 @@ final class RocksStateStore implements StateStore {
     }
   }
 
-  /// Enables automatic compactions only while the largest one fits into `bytes`. A compaction that
-  /// fills the disk fails the next flush, because all column families flush together, and then
-  /// every write fails. `SstFileManager` could check each compaction's size, but RocksDB never
-  /// retries a compaction that it has rejected.
+  /// Enables automatic RocksDB compactions only while the largest one fits into `bytes`.
+  ///
+  /// If a compaction filled the disk, the next flush would fail. All column families flush
+  /// together, so every write would then fail. `SstFileManager` could check each compaction's size
+  /// instead, but RocksDB never retries a compaction that this check has rejected.
   @Override
   public synchronized void allowCompactions(long bytes) throws IOException {
     boolean fits =

@@ -50,7 +50,8 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     Path path = root.resolve(directory);
     if (!Files.exists(path)) {
       Files.createDirectories(path);
-      syncParent(path); // RocksDB fsyncs only the directory's contents
+      // RocksDB fsyncs the directory's contents, but not its entry in the parent directory.
+      syncParent(path);
     }
     StateStore.Damaged damage = damagedDirectories.get(directory);
     RocksStateStore store =
@@ -107,8 +108,8 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     return new Tuning(cache, memtables, files, budget, autoCompactions);
   }
 
-  /// Whether the store can open with compactions enabled. On most disks this avoids enabling them
-  /// later, which stalls writes.
+  /// Whether the disk has enough free space to open the store with compactions enabled. Most disks
+  /// do, which avoids the write stall of enabling compactions later.
   private static boolean hasSpaceForAnyCompaction(Path directory) throws IOException {
     return Files.getFileStore(directory).getUsableSpace() > 2 * RocksStateStore.LARGEST_COMPACTION;
   }

@@ -115,8 +115,9 @@ final class LogContents {
     return new RecoveredLog(identity, hardStateAt(commit, snapshot), snapshot, entries, tornTail);
   }
 
-  /// Ensures that the term before the first entry is known, because an append to a follower needs
-  /// it. If that predecessor was released, the first entry is dropped and serves as the base.
+  /// Ensures that the term of the entry before the first recovered one is known, because an append
+  /// to a follower needs it. If that entry's segment was deleted, the first recovered entry is
+  /// dropped, and only its index and term are kept.
   private void ensureBaseTerm(LogSnapshot base) {
     long before = entries.baseIndex();
     if (before == base.index()) {
@@ -172,7 +173,8 @@ final class LogContents {
     require(afterSnapshot, "entry %d follows a snapshot that already covers it", index);
     require(index > hardState.commit(), "entry %d was already committed", index);
     if (index <= entries.baseIndex()) {
-      // The oldest remaining segment may overwrite entries of a released segment.
+      // An entry in the oldest remaining segment may overwrite entries whose segment was deleted.
+      // Restart the recovered log at this entry.
       entries = new EntryBuffer(index - 1, 0);
     }
     require(
@@ -207,7 +209,7 @@ final class LogContents {
     snapshot = next;
     snapshotSequence = segmentSequence;
     if (next.index() < entries.baseIndex()) {
-      return; // the log was released past this snapshot, so a newer one follows
+      return; // The log starts after this snapshot, so a newer snapshot record must follow.
     }
     if (next.index() == entries.baseIndex()) {
       entries.setBaseTerm(next.term());
@@ -217,7 +219,8 @@ final class LogContents {
         entries.dropThrough(dropIndex);
       }
     } else {
-      entries.reset(next.index(), next.term()); // installed from the leader: it replaces the log
+      // This snapshot was installed from the leader, so it replaces the whole log.
+      entries.reset(next.index(), next.term());
     }
     entryLocations.dropThrough(entries.baseIndex());
   }

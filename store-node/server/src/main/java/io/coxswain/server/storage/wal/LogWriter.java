@@ -136,8 +136,8 @@ public final class LogWriter implements Lane<LogCommand> {
       long bytes = log.sync();
       observer.onSync(clock.nanoTime() - start, bytes);
     }
-    // Raft will soon send the commit index for these entries. Its fsync deadline is set in advance,
-    // so that its arrival need not wake this lane.
+    // Raft will soon write a new commit index for these entries. Schedule the fsync for that write
+    // in advance, so that the write need not wake the WAL writer.
     syncAtNanos = mustSync ? clock.nanoTime() + SYNC_DELAY_NANOS_MAX : Long.MAX_VALUE;
     mustSync = false;
     syncedSequence = writtenSequence;

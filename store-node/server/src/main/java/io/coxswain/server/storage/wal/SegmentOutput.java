@@ -90,7 +90,7 @@ final class SegmentOutput {
     byte[] payload = PayloadCodec.encodeData(entry.payload());
     int type = PayloadCodec.entryType(entry.payload()).getNumber();
     int length =
-        type == 0 ? 0 : encodeVarintField(0, 1, type); // etcd 3.7 leaves the normal type out
+        type == 0 ? 0 : encodeVarintField(0, 1, type); // like etcd 3.7, omit type EntryNormal
     length = encodeVarintField(length, 2, entry.term());
     length = encodeVarintField(length, 3, entry.index());
     if (payload.length > 0) {
@@ -111,8 +111,8 @@ final class SegmentOutput {
     file.sync();
   }
 
-  /// Preallocates space by writing zeros. Running out of disk space, including the reserve, is
-  /// ignored, because preallocation only makes later fsyncs cheaper.
+  /// Preallocates space by writing zeros. A full disk is not an error here, even if the reserved
+  /// space is used up, because preallocation only makes later fsyncs cheaper.
   private void preallocate() throws IOException {
     filledTo = position + PREALLOCATE_BYTES;
     try {

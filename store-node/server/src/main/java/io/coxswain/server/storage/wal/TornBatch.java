@@ -76,8 +76,9 @@ final class TornBatch {
     return input.isTruncated(offset) || input.hasZeroSector(offset);
   }
 
-  /// Returns the offset of a later batch, or -1 if there is none. A later batch is recognized by a
-  /// record that continues the CRC of a hard state record, because a hard state ends each batch.
+  /// Returns the offset of a batch after the invalid record, or -1 if there is none. Every batch
+  /// ends with a hard state record. So a record whose CRC continues from a hard state record starts
+  /// a new batch.
   private long findLaterBatch() throws IOException {
     long at = offset + Long.BYTES;
     while (at < input.size()) {

@@ -42,8 +42,9 @@ public final class IndexBytes {
     return usedBytes.get();
   }
 
-  /// Returns the total size of the tree nodes replaced since startup. An old tree retains up to the
-  /// amount by which this total has grown since that tree was current.
+  /// Returns the total size of the tree nodes that copy-on-write has replaced since startup. The
+  /// growth of this total since a tree snapshot was taken bounds the extra memory that the snapshot
+  /// retains.
   public long replacedBytes() {
     return replacedBytes.get();
   }
