@@ -146,7 +146,9 @@ public final class MemberPoll {
                 known));
   }
 
-  /// @param confirmed the leader's endpoint; empty if no read has confirmed it
+  /// Builds the leader's view. Users and tenants are fetched only from a confirmed leader.
+  ///
+  /// @param confirmed the leader's endpoint; empty if no linearizable read has confirmed the leader
   LeaderView leaderView(
       String name, MemberReport report, Optional<Endpoint> confirmed, Known known) {
     return new LeaderView(

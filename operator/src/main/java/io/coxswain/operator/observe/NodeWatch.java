@@ -98,7 +98,8 @@ public final class NodeWatch implements AutoCloseable {
     }
   }
 
-  /// A missing permission yields an empty result, which is cached. Any other failure is thrown.
+  /// Reads a PersistentVolume's node affinity from the API server. Returns empty if RBAC forbids
+  /// the read, so that this result is cached. Any other failure is thrown.
   private Optional<VolumePlace> readNodeAffinity(PersistentVolumeClaim claim, String volume) {
     try {
       return Optional.ofNullable(client.persistentVolumes().withName(volume).get())

@@ -43,7 +43,7 @@ public abstract class Observer {
   /// Reads a StoreCluster and its objects. Returns empty if it is deleted or being deleted.
   abstract Optional<RecentReads.Found> readLive(ClusterNames names);
 
-  /// Like [#readLive], but leaves out the objects.
+  /// Like [#readLive], but reads only the StoreCluster and not the objects that it owns.
   abstract Optional<RecentReads.Found> readResource(ClusterNames names);
 
   abstract StoreClusterView parseCluster(ClusterNames names, UntypedStoreCluster cluster);

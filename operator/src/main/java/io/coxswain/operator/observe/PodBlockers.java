@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// for a rejected pod, the scheduler for an unschedulable one, or the kubelet for a container that
 /// cannot start.
 final class PodBlockers {
-  /// A pod that waits for its volume or a new node is briefly unschedulable, which is not reported.
+  /// How long a pod may be unschedulable before it is reported. A brief wait for a volume or a new
+  /// node is normal.
   private static final Duration SCHEDULING_GRACE = Duration.ofSeconds(10);
 
   /// The StatefulSet controller retries at least every 1000 s, so an older FailedCreate Event is
@@ -90,8 +91,8 @@ final class PodBlockers {
         .findFirst();
   }
 
-  /// Kubernetes keeps the pods of an unreachable node until an administrator declares the node
-  /// lost.
+  /// Reports that a pod's node is unreachable. Kubernetes does not replace such a pod until an
+  /// administrator declares the node lost.
   private static Optional<String> unreachableNodeReason(Pod pod, Map<String, NodeView> nodes) {
     return Optional.ofNullable(pod.getSpec())
         .flatMap(spec -> Optional.ofNullable(spec.getNodeName()))
@@ -107,7 +108,8 @@ final class PodBlockers {
     return since == null || Instant.parse(since).plus(SCHEDULING_GRACE).isBefore(now);
   }
 
-  /// A sidecar or an injected init container that cannot start blocks the pod too, and is named.
+  /// Why a container of the pod cannot start. Sidecars and injected init containers block the pod
+  /// too, so they are included, with their names.
   private static Optional<String> waitingReason(Pod pod) {
     return Optional.ofNullable(pod.getStatus()).stream()
         .flatMap(status ->

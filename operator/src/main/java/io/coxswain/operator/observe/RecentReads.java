@@ -38,7 +38,8 @@ final class RecentReads {
     return readId;
   }
 
-  /// Stores a read's result, unless it was invalidated meanwhile. It is used only after [#setTtl].
+  /// Stores a read's result, unless the entry was invalidated during the read. [#get] returns the
+  /// result only after [#setTtl] has been called.
   void completeRead(ClusterNames names, long readId, Found found) {
     reads.computeIfPresent(
         names,

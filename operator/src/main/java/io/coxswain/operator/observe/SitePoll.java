@@ -30,7 +30,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Asks the members of the other sites at their peer URLs, and confirms the leader wherever it is.
+/// Polls the members of the other sites at their peer URLs, and confirms the leader, which may be
+/// in any site.
 final class SitePoll {
   private final MemberPoll members;
   private final ClusterView view;
@@ -198,7 +199,8 @@ final class SitePoll {
         .orElse(answer);
   }
 
-  /// Returns the current site record, or empty unless a quorum still follows this leader.
+  /// Reads the current site record from the leader. Returns empty if the read does not confirm that
+  /// a quorum still follows this leader.
   private Optional<SiteRecord> readConfirmedRecord(Responder leader) {
     MemberReport report = leader.report();
     if (report.featureLevel().supported() < SiteRecord.FEATURE_LEVEL) {

@@ -35,8 +35,8 @@ final class TerminationMessage {
   private static String cause(ContainerStateTerminated end) {
     String reason = Objects.requireNonNullElse(end.getReason(), "no message");
     List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
-    // A member that runs out of memory cannot log, so it logs the Raft entry just before applying
-    // it.
+    // Look for APPLY_FAILED first, even after an OOM kill. A member cannot log once it is out of
+    // memory, so it logs this error in advance, just before it applies the Raft entry.
     Optional<String> failedEntry =
         lastLoggedError(lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()))
             .filter(error -> error.endsWith("[APPLY_FAILED]"));

@@ -164,7 +164,7 @@ final class Views {
   static UserAnnotations annotations(HasMetadata cluster) {
     Map<String, String> annotations = cluster.getMetadata().getAnnotations();
     return new UserAnnotations(
-        // Normalize the ID to the format of MemberId, wherever the user copied it from.
+        // The user may have copied the ID from any tool, so normalize it to the format of MemberId.
         mapValue(annotations, ClusterNames.ACCEPT_CLUSTER_ID_ANNOTATION)
             .map(id -> id.strip().toLowerCase(Locale.ROOT).replaceFirst("^(0x)?0*(?=.)", "")),
         mapValue(annotations, ClusterNames.RESTART_ANNOTATION));
@@ -182,6 +182,9 @@ final class Views {
     return map == null ? Optional.empty() : Optional.ofNullable(map.get(key));
   }
 
+  /// Collects the provided certificate Secrets, and the cert-manager Certificates that are not
+  /// ready.
+  ///
   /// @param others the cluster's objects, including its Certificates
   static CertificateSources certificateSources(
       List<HasMetadata> secrets, List<HasMetadata> others) {

@@ -72,7 +72,7 @@ public final class FeatureLevelSoak {
         .build();
   }
 
-  /// A level above the one in force that all members support.
+  /// The highest feature level that all members support; empty unless it is above the active level.
   private static Optional<Integer> nextLevel(ClusterView view) {
     return FeatureLevels.activeLevel(view)
         .flatMap(
@@ -107,16 +107,16 @@ public final class FeatureLevelSoak {
         : Optional.of(Durations.of(soak, DEFAULT_SOAK));
   }
 
-  /// An image change or hibernation resets the soak: a new image is untested, and stopped members
-  /// test nothing.
+  /// Whether the soak must start again because of an image change or hibernation. Only time spent
+  /// running the desired image counts as soak time.
   private static boolean isInterrupted(ClusterView view) {
     return WantedVersion.changesImage(view)
         || olderVersion(view).isPresent()
         || view.spec().hibernates();
   }
 
-  /// The version that the spec asks for, if it lacks the next level. With an image digest, this can
-  /// differ from the running version.
+  /// The spec's version, if it is too old to support the next feature level. When the image is
+  /// pinned by digest, the spec's version can differ from the running one.
   private static Optional<String> olderVersion(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(present -> WantedVersion.imageVersion(WantedVersion.of(view.spec(), present)))
@@ -130,8 +130,8 @@ public final class FeatureLevelSoak {
     return Rollout.of(view).isComplete() && FeatureLevels.allRespond(view);
   }
 
-  /// The unmet condition for raising the level after the soak. The texts name no member, so that
-  /// the status rarely changes.
+  /// Describes the first unmet precondition for raising the feature level after the soak. The
+  /// description names no member, so that the status rarely changes.
   private static Optional<String> unmetCondition(ClusterView view) {
     if (view.spec().changesStopped()) {
       return Optional.of("spec.paused is false");

@@ -32,9 +32,9 @@ public final class Joins {
     return Instant.parse(join.startedAt()).plus(deadline).isBefore(view.now());
   }
 
-  /// Marks the attempt as failed, so that its learner and PVC are removed. The PVC may hold the
-  /// learner's ID, with which the next learner could not start, or be tied to nodes without spare
-  /// capacity.
+  /// Marks the join attempt as failed, so that its learner and PVC are removed. The PVC cannot be
+  /// reused: it may hold the old learner's ID, which would stop the next learner from starting, or
+  /// it may be tied to nodes without spare capacity.
   public static OperationStatus markFailed(
       ClusterView view, OperationStatus join, MemberReport.Listed learner) {
     FailedJoins before = join.failedJoins();

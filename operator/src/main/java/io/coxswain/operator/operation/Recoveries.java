@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// Computes `status.recoveries`, the recent quorum recoveries. Members read this list at every
 /// start, so that none rejoins an abandoned cluster.
 public final class Recoveries {
-  /// The number of recoveries to keep. Members that held data from before older ones have had time
-  /// to be replaced.
+  /// The number of recoveries to keep in the status. Older ones can be dropped, because the members
+  /// that they abandoned have had time to be replaced.
   private static final int REMEMBERED_MAX = 4;
 
   private Recoveries() {}

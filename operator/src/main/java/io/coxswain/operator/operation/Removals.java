@@ -12,9 +12,11 @@ import io.coxswain.operator.view.VolumeView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Tracks the removal of a member and its PVC. The PVC is deleted only if its UID was recorded in
-/// the status before the member was removed. After a manual removal or a manual quorum recovery,
-/// the user may still need the other copies.
+/// Tracks the removal of a member and its PVC.
+///
+/// The PVC is deleted only if its UID was recorded in the status before the member was removed. A
+/// manual removal or manual quorum recovery therefore deletes no PVC, because the user may still
+/// need its data.
 public final class Removals {
   private Removals() {}
 

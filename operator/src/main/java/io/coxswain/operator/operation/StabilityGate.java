@@ -70,8 +70,9 @@ public final class StabilityGate {
     return describeBrokenLink(situation, staying, pod, how);
   }
 
-  /// Checks the links before an eviction. The member's own broken links also count if they make the
-  /// PDB refuse evictions, because a PDB cannot exempt one pod.
+  /// Checks that the other voters can reach each other before a pod is evicted. Broken links of the
+  /// pod's own member also fail the check if they make the PDB refuse all evictions, because a PDB
+  /// cannot exempt one pod.
   static Optional<String> checkLinksForEviction(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();

@@ -92,7 +92,8 @@ final class BootstrapCluster implements Rule {
                     .formatted(set.replicas(), initialCount)));
   }
 
-  /// The member list is incomplete until all initial members have joined.
+  /// Later rules must not run, because the member list is incomplete until all initial members have
+  /// joined.
   @Override
   public boolean stopsLaterRules() {
     return true;

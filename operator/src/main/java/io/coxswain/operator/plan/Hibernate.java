@@ -52,7 +52,8 @@ final class Hibernate implements Rule {
                                 view.names().namespace()))));
   }
 
-  /// The member count can be even if a member was joining or leaving at hibernation.
+  /// Rounds a member count up to an odd replica count. The member count can be even if a member was
+  /// joining or leaving when the cluster hibernated.
   private static int roundUpToOdd(int members) {
     return Math.min(members | 1, REPLICAS_MAX);
   }

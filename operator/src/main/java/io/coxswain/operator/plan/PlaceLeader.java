@@ -39,9 +39,9 @@ final class PlaceLeader implements Rule {
                 .flatMap(successor -> planTransfer(situation, leader, successor)));
   }
 
-  /// Whether the target would keep leadership. A rolling restart moves leadership away from the
-  /// last member to restart. If that restart is delayed, the two rules would move it back and
-  /// forth.
+  /// Whether `other` would stay the leader after a transfer. A rolling restart moves leadership
+  /// away from the last member to restart. If that restart is delayed, this rule must not move
+  /// leadership back, or the transfers would repeat indefinitely.
   private static boolean wouldKeepLeadership(
       Situation situation, LeaderView leader, MemberId other) {
     return Restarts.isPending(situation.view(), leader.pod())

@@ -95,8 +95,8 @@ public class Planner {
       return List.of();
     }
     Situation situation = Situation.of(view, settings, refused);
-    // A task waits only for the task rule or for a rule that stops later rules, so the waits of
-    // other rules are not reported in its status.
+    // Only CarryOutTask and the rules that stop later rules can delay a task, so only their waits
+    // appear in the task's status.
     Decision reported =
         RULES.stream()
             .filter(rule -> rule.stopsLaterRules() || rule instanceof CarryOutTask)
@@ -136,8 +136,9 @@ public class Planner {
         .orElse(hold.or(() -> turn).orElseGet(() -> idle(situation.view())));
   }
 
-  /// Returns `act` if its step may run. Otherwise returns what comes first: a refused object, a
-  /// guard's decision, the site's turn or the step's backoff.
+  /// Returns `act` if its step may run now. Otherwise returns the decision for the first obstacle:
+  /// an object that the API server refused, a guard, a wait for this site's turn, or the step's
+  /// backoff.
   private static Decision applyGuards(Situation situation, Decision.Act act) {
     return situation.refused().blocks(situation, act.step())
         ? situation.refused().asDecision().orElse(act)

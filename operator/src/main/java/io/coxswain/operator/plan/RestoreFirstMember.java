@@ -103,7 +103,7 @@ final class RestoreFirstMember implements Rule {
     if (ended != null && pod.equals(Restores.podName(view, ended.id()))) {
       return false;
     }
-    // While the tasks cannot be listed, any pod may be staging for one of them.
+    // If the StoreTasks cannot be listed, keep the pod: it may be staging a backup for one of them.
     return view.tasks()
         .map(open ->
             open.stream()
@@ -229,8 +229,8 @@ final class RestoreFirstMember implements Rule {
                 : restorePod.message());
   }
 
-  /// Stops pods that started just before the ConfigMap named the restore, and so run the old
-  /// cluster.
+  /// Stops all members again if one still runs the cluster from before the restore. That happens if
+  /// its pod started just before the restore was written to the members ConfigMap.
   private static Optional<Decision> stopPreviousCluster(ClusterView view) {
     List<String> previous =
         view.status().openRecovery().filter(open -> Restores.isRestoreRecovery(view, open)).stream()

@@ -48,7 +48,8 @@ final class TuneTiming implements Rule {
   }
 
   private static Optional<Decision> applyFixedTiming(TimingSpec spec, MemberReport leader) {
-    // A timing entry and a membership change are never pending together.
+    // Wait for a pending membership change, because a timeout change cannot be pending at the same
+    // time.
     if (spec.wantedMode() != TimingSpec.Mode.FIXED
         || spec.heartbeatMillis() == null
         || spec.electionMillis() == null

@@ -35,8 +35,8 @@ public final class AuxiliaryObjects {
   /// The status must already record an image.
   static List<HasMetadata> of(ClusterView view) {
     List<HasMetadata> wanted = new ArrayList<>();
-    // Wait for status.backup, through which the agent is found for deletion if spec.backup is
-    // removed.
+    // Create the backup agent only once status.backup is set. If spec.backup is later removed, the
+    // operator needs that field to find and delete the agent.
     BackupSchedule.effectiveSpec(view)
         .filter(_ -> view.status().backup() != null)
         .ifPresent(spec ->
@@ -147,8 +147,8 @@ public final class AuxiliaryObjects {
     return importer.deployment(true, "");
   }
 
-  /// The replicator already runs during bootstrap, because the primary keeps the Raft log after the
-  /// snapshot only for a short time.
+  /// Builds the replicator's Deployment. It runs even while the standby bootstraps from a snapshot,
+  /// because the primary keeps the Raft entries that follow the snapshot only for a short time.
   private static Deployment replicatorDeployment(ClusterView view, StandbySpec spec) {
     AuxiliaryPodBuilder replicator =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.REPLICATOR, "standby", "run");

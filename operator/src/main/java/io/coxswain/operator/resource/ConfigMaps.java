@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /// Builds the genesis ConfigMap, which records the initial members, and the members ConfigMap,
 /// which tells a member with an empty volume which cluster to join.
 public final class ConfigMaps {
-  /// The ConfigMap keys. The pod template references those of the members ConfigMap.
+  /// The keys of the two ConfigMaps. The pod template refers to the members ConfigMap's keys by
+  /// name.
   static final String INITIAL_CLUSTER = "initial-cluster";
 
   static final String INITIAL_CLUSTER_STATE = "initial-cluster-state";
@@ -104,8 +105,9 @@ public final class ConfigMaps {
         : Optional.of(members(view, statefulSetPods(view), "existing"));
   }
 
-  /// All ordinals below `pods`, because the last known list may lack a member that never started.
-  /// Also includes a member that may have been added just before the leader was lost.
+  /// The names of all pods with an ordinal below `pods`, because the last known member list may
+  /// lack a member that never started. The pod of a join in progress is included too, because its
+  /// member may have been added just before the leader was lost.
   private static Collection<String> withJoiningMember(ClusterView view, int pods) {
     Set<String> names = new TreeSet<>(view.names().pods(pods));
     Optional.ofNullable(view.status().operation())

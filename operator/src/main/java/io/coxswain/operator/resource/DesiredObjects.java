@@ -46,7 +46,8 @@ public record DesiredObjects(
       return NONE;
     }
     if (view.specFields().anyPruned()) {
-      // The peer Service records the pruned fields, and is otherwise independent of the spec.
+      // Write only the peer Service, whose annotation records the pruned fields. This is safe,
+      // because the rest of that Service does not depend on the spec.
       return new DesiredObjects(
           objectsToApply(view, List.of(Services.peers(view))), List.of(), List.of());
     }
@@ -185,8 +186,8 @@ public record DesiredObjects(
             report.membership().members().stream()
                 .filter(MemberReport.Listed::hasStarted)
                 .flatMap(member -> pendingVolumeMark(view, report.clusterId(), member).stream()))
-        // In a quorum recovery, leave empty PVCs unmarked, or the user would have to delete them by
-        // hand.
+        // During a quorum recovery, do not annotate empty PVCs with a member ID, or the user would
+        // have to delete them manually.
         .filter(mark -> !leaderless || !LostData.isVolumeEmpty(view, mark.volume().pod()))
         .toList();
   }

@@ -51,8 +51,8 @@ final class DisruptionBudgets {
     return budget(view, SiteBudget.minAvailable(view));
   }
 
-  /// A minimum of 0 uses `AlwaysAllow`, because `IfHealthyBudget` would never allow evicting an
-  /// unready pod.
+  /// Builds the PDB. If `minAvailable` is 0, the eviction policy is `AlwaysAllow`, because
+  /// `IfHealthyBudget` would then never allow evicting an unready pod.
   private static PodDisruptionBudget budget(ClusterView view, int minAvailable) {
     return new PodDisruptionBudgetBuilder()
         .withMetadata(Ownership.metadata(view, view.names().disruptionBudget()))

@@ -41,9 +41,9 @@ public final class EphemeralStorage {
         .build();
   }
 
-  /// Pod templates that request the annotated size, best first; empty without the annotation. A
-  /// limit can get the agent evicted, so it is only a fallback that overrides a LimitRange's
-  /// smaller default.
+  /// The pod templates to try, in order; empty if the Deployment has no size annotation. The first
+  /// only requests the storage, because a limit can get the agent evicted. The fallback also sets a
+  /// limit, to override a LimitRange's smaller default.
   public static List<PodTemplateSpec> candidateTemplates(
       Deployment deployment, PodTemplateSpec pod) {
     String need = deployment.getMetadata().getAnnotations().get(NEED_ANNOTATION);

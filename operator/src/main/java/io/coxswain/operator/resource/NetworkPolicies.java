@@ -57,7 +57,8 @@ final class NetworkPolicies {
         new ArrayList<>(
             List.of(
                 rule(ClusterNames.CLIENT_PORT, clients),
-                // Other sites can have any address, and their certificates identify them.
+                // In a multi-site cluster, open the peer port to all addresses. Remote members can
+                // have any address, and are authenticated by their certificates.
                 rule(
                     ClusterNames.PEER_PORT,
                     view.site().isPresent() ? List.of() : List.of(members))));

@@ -17,13 +17,13 @@ public final class Ownership {
   /// The hash of what was last applied, so that unchanged objects are not written again.
   public static final String APPLIED_HASH_ANNOTATION = "coxswain.dev/applied";
 
-  /// The formats with which the observer reads this package's objects. They are defined here
-  /// because the CLI cannot load the controller.
+  /// Tells the observer how to read the applied hash and the genesis ConfigMap. It is defined here
+  /// because the CLI needs it too and cannot load the controller.
   public static final KubernetesObserver.ObjectFormats FORMATS =
       new KubernetesObserver.ObjectFormats(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
 
-  /// Argo CD also tracks objects by this label, and prunes those that have no owner and are not in
-  /// Git.
+  /// The standard instance label. Argo CD tracks objects by it, and prunes a labelled object that
+  /// has no owner and is not in Git.
   static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
 
   private Ownership() {}

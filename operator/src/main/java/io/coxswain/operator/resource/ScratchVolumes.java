@@ -63,7 +63,8 @@ public final class ScratchVolumes {
             context == null || !Boolean.TRUE.equals(context.getReadOnlyRootFilesystem()));
   }
 
-  /// The same pod with a read-only root file system, and an `emptyDir` that does not hold up the cluster autoscaler.
+  /// Returns a copy of the pod template with a read-only root file system and an `emptyDir` at
+  /// `/tmp`. The `emptyDir` is marked as safe to evict for the cluster autoscaler.
   public static PodTemplateSpec withEmptyDir(PodTemplateSpec pod) {
     return pod.edit()
         .editMetadata()

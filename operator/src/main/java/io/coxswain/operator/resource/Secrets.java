@@ -28,8 +28,9 @@ final class Secrets {
         .toList();
   }
 
-  /// The cluster's Secrets whose owner reference contradicts `whenDeleted`, with their content as
-  /// it is. The resourceVersion keeps the write from undoing a concurrent change.
+  /// The Secrets whose owner reference must change to match `whenDeleted`, with their data
+  /// unchanged. Each carries its resourceVersion, so that the write cannot undo a concurrent
+  /// change.
   static List<Secret> withNewRetention(ClusterView view) {
     return view.objects().stream()
         .filter(object -> object.kind().equals("Secret") && view.owns(object))

@@ -33,14 +33,14 @@ final class StoreContainer {
   /// partitioned member must not get clients, whose reads would time out.
   private static final String READY = "/readyz";
 
-  /// Without a leader, the store fails a read after 5 s plus two election timeouts, which fits in
-  /// this timeout if those are short. A read during an election waits for the new leader.
-  /// [#READY_FAILURES] consecutive failures are required, so one slow election does not empty the
-  /// client Service.
+  /// The timeout of the readiness probe, which performs a read. During an election the read waits
+  /// for the new leader, and fails after 5 s plus two election timeouts. With short election
+  /// timeouts, that is within this timeout. A pod becomes unready only after [#READY_FAILURES]
+  /// consecutive failures, so one slow election does not empty the client Service.
   ///
-  /// The probe cannot follow the tuned timeouts, because a template change restarts the pods. Nor
-  /// does it have to: a read that outlasts one probe serves the next, so a member stays ready while
-  /// its reads take less than twice this timeout.
+  /// This timeout does not follow the tuned election timeout, because a template change restarts
+  /// the pods. A fixed value is enough: if a read outlasts one probe, the next probe uses its
+  /// result. A member therefore stays ready while its reads take less than twice this timeout.
   private static final int READINESS_TIMEOUT_SECONDS = 8;
 
   private static final int READY_FAILURES = 2;

@@ -38,7 +38,8 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     arguments.add("--listen-peer-urls=" + listenUrls(ClusterNames.PEER_PORT));
     arguments.add("--listen-client-urls=" + listenUrls(ClusterNames.CLIENT_PORT));
     if (!transport.acceptsTls()) {
-      // With TLS the peer URL may be http or https, so the member takes it from the member list.
+      // Set this flag only without TLS. With TLS the peer URL may be http or https, so the member
+      // reads it from the member list.
       arguments.add("--initial-advertise-peer-urls=http://" + host + ":" + ClusterNames.PEER_PORT);
     }
     // Advertise http while it is accepted, because clients that sync endpoints may not have TLS

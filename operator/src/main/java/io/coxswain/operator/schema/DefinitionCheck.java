@@ -18,8 +18,8 @@ public final class DefinitionCheck {
       "helm upgrade does not update CRDs; run kubectl apply --server-side --force-conflicts -f"
           + " helm/coxswain/crds, then restart the operator";
 
-  /// Any authenticated user may read the OpenAPI schema, whereas reading the CRD needs cluster-wide
-  /// RBAC permissions.
+  /// The path of the OpenAPI schema, which any authenticated user may read. Reading the CRD itself
+  /// would need cluster-wide RBAC permissions.
   private static final String SCHEMAS =
       "/openapi/v3/apis/%s/v1alpha1".formatted(StoreCluster.GROUP);
 

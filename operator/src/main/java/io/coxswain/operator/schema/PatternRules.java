@@ -16,7 +16,7 @@ final class PatternRules {
 
   private PatternRules() {}
 
-  /// The message of the first such rule that the value breaks.
+  /// The message of the first regular-expression rule that the value violates.
   static Optional<String> firstViolation(JSONSchemaProps schema, JsonNode value) {
     return schema.getXKubernetesValidations().stream()
         .filter(rule -> isViolated(rule, value))

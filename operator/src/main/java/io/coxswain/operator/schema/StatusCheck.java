@@ -31,7 +31,7 @@ final class StatusCheck {
           "supportedSince",
           "raiseAt");
 
-  /// Later timestamps are rejected, because arithmetic on them could overflow.
+  /// The latest accepted timestamp. Arithmetic on later ones could overflow.
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
   private static final Pattern CLUSTER_ID = Pattern.compile("[0-9a-f]{1,16}");

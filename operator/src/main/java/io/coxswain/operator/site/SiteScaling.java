@@ -36,8 +36,9 @@ public final class SiteScaling {
                 .map(why -> new Decision.Blocked(Reason.VERSION_REFUSED, why)));
   }
 
-  /// A cluster allows only one learner. Another site's operator removes its inactive learner after
-  /// the join deadline, so after twice that time that operator is assumed to be down.
+  /// Waits for another site's learner, because a cluster allows only one. That site's operator
+  /// should remove an inactive learner after the join deadline. After twice that time, this
+  /// operator assumes that the other is down and removes the learner itself.
   private static Decision awaitOrRemove(
       Situation situation, MemberReport.Listed learner, String pod) {
     ClusterView view = situation.view();

@@ -34,8 +34,8 @@ public final class Turns {
   /// After a contended turn, a site waits this long before it takes the next one.
   private static final Duration YIELD = Duration.ofSeconds(15);
 
-  /// How long a closing turn waits for a voter to return. By then all sites see the voter as
-  /// unhealthy, and it must not delay their repairs.
+  /// How long a site waits for a stopped voter to return before it ends its turn anyway. By then
+  /// all sites see the voter as unhealthy, and waiting longer would delay their repairs.
   private static final Duration RETURN_MAX = Duration.ofMinutes(2);
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -69,8 +69,8 @@ public final class Turns {
       case Step.RemoveMember remove ->
           situation.health().orElseThrow().voters().contains(remove.member());
       case Step.ChangePeerUrl change -> isHealthy(situation, change.pod());
-      // A transfer to another site needs the turn, or the store could move leadership back while
-      // the restart waits for it.
+      // A leader transfer to another site needs the turn. Otherwise the store could move leadership
+      // back while the restart that follows is still waiting for the turn.
       case Step.MoveLeader move -> !situation.isLocal(move.to());
       default -> false;
     };
@@ -152,8 +152,8 @@ public final class Turns {
             .allMatch(member -> isVoterStateSettled(situation, turn, member.getKey()));
   }
 
-  /// Whether the other sites see this voter's real state. A terminating member still responds to
-  /// the leader, so they would wrongly rely on it.
+  /// Whether the other sites see this voter's real health. They do not while its pod is
+  /// terminating, because the member still responds to the leader and looks healthy.
   private static boolean isVoterStateSettled(Situation situation, Turn turn, String name) {
     ClusterView view = situation.view();
     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));

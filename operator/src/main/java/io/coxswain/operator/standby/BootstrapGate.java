@@ -13,8 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps a rebuilt site from starting as a second primary. The condition `ReplicationHealthy` holds
-/// the gate's state between reconciles.
+/// Prevents a recreated cluster of a primary and standby pair from bootstrapping as a second
+/// primary. The state of this check is stored in the `ReplicationHealthy` condition between
+/// reconciles.
 public final class BootstrapGate {
   /// How long to wait for the other cluster to respond. It allows for a Secret, a DNS name or a
   /// route that is created together with the StoreCluster.

@@ -15,7 +15,7 @@ public final class CopiedCertificate {
 
   private CopiedCertificate() {}
 
-  /// Empty unless the certificate expires soon or has expired.
+  /// A warning if the certificate expires soon or has expired; otherwise empty.
   public static Optional<String> expiryWarning(ClusterView view) {
     return Optional.ofNullable(view.spec().standby())
         .map(StandbySpec::credentialsSecretName)

@@ -18,7 +18,8 @@ public final class SpecDifferences {
     return TenantPlan.of(view).isPresent();
   }
 
-  /// Empty if there is no known difference.
+  /// Describes how the spec differs from the replicated users and limits; empty if no difference is
+  /// known.
   public static Optional<String> describe(ClusterView view) {
     List<String> differences = new ArrayList<>();
     AuthSpec auth = view.spec().auth();

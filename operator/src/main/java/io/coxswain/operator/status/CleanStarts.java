@@ -20,7 +20,8 @@ import java.util.Optional;
 final class CleanStarts {
   private static final Duration START_MAX = Duration.ofMinutes(3);
 
-  /// A pod can be ready shortly before the leader sees that its member has caught up.
+  /// The time allowed for a ready pod's member to become healthy. A pod can be ready shortly before
+  /// the leader sees that its member has caught up.
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(30);
 
   /// A member with the data from before a restore exits with this code until its volume is replaced.
@@ -71,7 +72,8 @@ final class CleanStarts {
     return condition.hasReason(Reason.MEMBERS_STARTING) && condition.hasLasted(START_MAX);
   }
 
-  /// Ignores the errors of a terminating pod, which are obsolete.
+  /// Whether the pod is blocked or its container has exited with an error. The last error of a
+  /// terminating pod is obsolete and is ignored.
   private static boolean showsError(ClusterView view, String pod) {
     return view.podBlockers().containsKey(pod)
         || Optional.ofNullable(view.pods().get(pod))

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 final class Conditions {
   private static final int MESSAGE_CHARACTERS_MAX = 1024;
 
-  /// Reasons for intended states and warnings. Entering or leaving one resets `lastTransitionTime`,
-  /// so that a subsequent fault does not inherit its age.
+  /// The reasons that describe an intended state or a warning. A change to or from one of them
+  /// resets `lastTransitionTime`, so that a later fault does not appear older than it is.
   private static final Set<Reason> RESETS_TRANSITION_TIME =
       Set.of(
           Reason.NO_BACKUP,
@@ -69,7 +69,8 @@ final class Conditions {
     findings.putAll(Summary.of(input, findings));
     Finding ready = Objects.requireNonNull(findings.get("Ready"));
     if (input.decision() instanceof Decision.Converged && !ready.status().equals("True")) {
-      // The operator has nothing to do, but "Reconciled" would be wrong.
+      // The operator has nothing to do but the cluster is not ready, so show the reason of Ready
+      // instead of "Reconciled".
       findings.put("Progressing", Finding.ofFalse(ready.reason(), ready.message()));
     }
     return findings.entrySet().stream()

@@ -40,7 +40,7 @@ final class Members {
           .filter(member -> member.memberId() != null)
           .forEach(member -> names.add(member.name()));
     }
-    // A manually scaled StatefulSet can have more pods than the limit.
+    // Truncate to the CRD's limit, which a manually scaled StatefulSet can exceed.
     return names.stream().limit(MEMBERS_MAX).map(name -> member(view, name)).toList();
   }
 

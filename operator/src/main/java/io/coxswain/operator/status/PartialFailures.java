@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 final class PartialFailures {
   private static final Duration DURATION_MIN = Duration.ofSeconds(5);
 
-  /// The health findings that are listed before those of the leader's diagnosis, because they can
-  /// cause them. Other health findings are listed last, because they may be mere effects.
+  /// The health findings that are listed first, because they can cause the problems in the leader's
+  /// diagnosis. Other health findings may be mere symptoms, and are listed after the diagnosis.
   private static final Set<String> ROOT_CAUSES =
       Set.of(HealthFindings.WRONG_MTU, HealthFindings.SLOW_DISK);
 

@@ -130,7 +130,9 @@ final class ReplicationHealthyCheck implements ConditionCheck {
             : "this cluster is the standby, and follows its primary");
   }
 
-  /// A replicator that is waiting for the lost primary still reports its state from before the promotion.
+  /// Whether the old primary still has to be fenced. The last request is checked too, because a
+  /// replicator that is waiting for the lost primary still reports its state from before the
+  /// promotion.
   private static boolean mustFence(Role role, ReplicatorReport report) {
     StandbyState state = report.getLocal().getState();
     boolean outdated = role == Role.PRIMARY && state.getRole() != StandbyState.Role.PRIMARY;
@@ -164,7 +166,8 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     return pendingOrFailingFinding(view, Reason.REPLICATION_FAILING, why);
   }
 
-  /// A restart of the replicator does not end a failure.
+  /// Returns Unknown while the replicator may still be starting, and False after that. A condition
+  /// that is already False stays False, so that a replicator restart does not hide a failure.
   private Finding pendingOrFailingFinding(ClusterView view, Reason failure, String why) {
     PreviousCondition earlier = PreviousCondition.of(view, type());
     return earlier.hasStatus("False")

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class StandbyStatuses {
   private StandbyStatuses() {}
 
-  /// The status outlives `spec.standby` while it is needed to find the replicator's objects, or to
-  /// keep inherited users.
+  /// Computes `status.standby`. After `spec.standby` is removed, the field remains while the
+  /// operator needs it to find the replicator's objects or to keep inherited users.
   static @Nullable StandbyStatus of(ClusterView view) {
     if (view.spec().standby() == null && !mayHaveReplicator(view) && !mayHaveInheritedUsers(view)) {
       return null;

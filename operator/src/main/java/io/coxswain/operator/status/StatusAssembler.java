@@ -48,7 +48,8 @@ public final class StatusAssembler {
             .leader(leader(view))
             .build();
     if (view.specFields().anyPruned()) {
-      // The other fields are the operator's persistent state, which a pruned spec would corrupt.
+      // Update only the observed fields. The others hold the operator's persistent state, and
+      // computing them from a pruned spec would corrupt it.
       return observed;
     }
     return observed

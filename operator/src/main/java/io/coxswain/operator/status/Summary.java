@@ -137,7 +137,8 @@ final class Summary {
   private Verdict verdict() {
     if (Restores.runningRestore(view).isPresent()
         || (view.statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.conditionReason()))) {
-      // Report the cause, because the missing volumes and members are only its effects.
+      // Report the restore or the missing certificate, because it is the cause of any missing
+      // volumes and members.
       return notReadyVerdict(decisionFinding());
     }
     return checkOutage()
@@ -311,7 +312,7 @@ final class Summary {
         || (view.site().isPresent() && SiteOwner.name(view).isEmpty())
         || NO_CERTIFICATE.contains(doing)
         || (fixed && doing == Reason.TUNING)
-        // A cluster that was not ready stays so while a rejected step backs off.
+        // Ready stays False while the operator waits to retry a step that the store rejected.
         || (doing == Reason.WAITING_FOR_STORE
             && PreviousCondition.of(view, "Ready").hasStatus("False"));
   }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class Timings {
   private static final long FIRST_EPOCH = 1;
 
-  /// With fewer samples, the 99th percentile is just the slowest response, which usually comes from
-  /// a newly started process.
+  /// The minimum number of round-trip samples. With fewer, the 99th percentile is just the slowest
+  /// response, which usually comes from a newly started process.
   private static final long ROUND_TRIPS_MIN = 100;
 
   private Timings() {}
@@ -164,8 +164,8 @@ final class Timings {
         now);
   }
 
-  /// Whether the leader's reason replaces the one in the status. The leader may keep the same
-  /// timeouts for a new reason, but one that differs only in its numbers is not worth a write.
+  /// Whether the leader gives a new reason for its timeouts, which it may do without changing them.
+  /// A reason that differs only in its numbers does not count, to avoid needless status writes.
   private static boolean hasNewReason(Tuning.Proposal change, TimingStatus before) {
     return !Binding.FIXED.label().equals(before.binding())
         && !withoutNumbers(change.reason()).equals(withoutNumbers(before.reason()));

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 /// An LRU cache of at most [#CHANNELS_MAX] gRPC channels, one per endpoint. A recreated pod has a
 /// new address, so its old entry is never updated and is eventually evicted.
 final class Channels implements AutoCloseable {
-  /// Enough for 3,000 three-member clusters. With more members than this, every call would evict
-  /// another member's connection.
+  /// The cache size, which is enough for 3,000 three-member clusters. With more members than this,
+  /// every call would evict another member's connection.
   static final int CHANNELS_MAX = 9 * 1024;
 
   /// An idle channel closes its connection and reconnects at the next call.

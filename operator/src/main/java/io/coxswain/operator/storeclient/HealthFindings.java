@@ -60,10 +60,12 @@ public final class HealthFindings {
         : List.of(finding.getCulprit().split(" to ", -1));
   }
 
-  /// Drops the findings that other members' reports disprove. A member whose connections a quorum
-  /// refuses reports both that it is cut off and that the others are unreachable. If a leader
-  /// works, only the first is true: a firewall blocks the member. Otherwise the member is the
-  /// survivor of a lost quorum.
+  /// Drops the findings that other members' reports disprove.
+  ///
+  /// If a majority refuses a member's connections, the member reports two findings: that it is cut
+  /// off, and that the others are unreachable. With a working leader, only the first is true,
+  /// because a firewall blocks the member. Without one, only the second is true, because the quorum
+  /// is lost.
   private static Stream<Finding> credibleFindings(Health view, boolean leaderWorks) {
     String disproved = leaderWorks ? MEMBER_UNREACHABLE : MEMBER_CUT_OFF;
     return view.getFindingsList().stream()

@@ -34,7 +34,7 @@ final class JsonFallback {
   ///
   /// @throws StatusRuntimeException if the member returns an error
   /// @throws IOException if there is no valid response
-  @SuppressWarnings("unchecked") // the prototype is of that type
+  @SuppressWarnings("unchecked") // the response prototype has type R
   static <Q extends Message, R extends Message> R call(
       Endpoint member, MethodDescriptor<Q, R> method, Q request, Deadline deadline)
       throws IOException {

@@ -7,7 +7,8 @@ import java.time.Duration;
 
 /// One member's view of sick members and broken links.
 ///
-/// @param reported empty for a member of release 0.3 or earlier, so a missing sickness or finding proves nothing
+/// @param reported the member's health report. Release 0.3 and earlier leave it empty, so an empty
+///     report does not prove that the member is healthy.
 public record MemberHealth(Health reported, Duration uptime) {
   /// A finding that begins within this time of a member's start is attributed to the startup.
   private static final Duration START = Duration.ofSeconds(15);
@@ -24,7 +25,8 @@ public record MemberHealth(Health reported, Duration uptime) {
     return reported.getSickness() != Health.Sickness.NONE;
   }
 
-  /// Whether a finding about this member is likely to end when it has connected and caught up.
+  /// Whether a finding is probably caused by this member's startup, and will clear once the member
+  /// has connected and caught up.
   public boolean isExplainedByStartup(Finding finding) {
     return !reported.getStartupComplete()
         && uptime.compareTo(START_EFFECTS_MAX) < 0

@@ -18,7 +18,8 @@ public record SiteRecord(long version, Coordination content) {
   /// The feature level that members need to store the record.
   public static final int FEATURE_LEVEL = 2;
 
-  /// Content that is unreadable or belongs to another cluster counts as empty, and the sites register again.
+  /// Parses the stored record. Content that is unreadable or belongs to another cluster is treated
+  /// as empty, which makes the sites register again.
   public static SiteRecord of(CoordinationRecord stored, MemberId clusterId) {
     Coordination empty = Coordination.newBuilder().setClusterId(clusterId.value()).build();
     try {

@@ -218,7 +218,7 @@ final class Wire {
         .build();
   }
 
-  /// Maps a gRPC failure to an [MemberCallResult].
+  /// Maps a gRPC failure to a [MemberCallResult].
   static <T> MemberCallResult<T> toFailedResult(StatusRuntimeException failure) {
     Status status = failure.getStatus();
     String why = describe(status);

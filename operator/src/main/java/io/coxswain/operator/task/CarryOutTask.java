@@ -36,8 +36,9 @@ public final class CarryOutTask implements Rule {
 
   /// The desired status of each unfinished task after a reconcile.
   ///
-  /// @param decision the decision to report on the current task: its own step or wait, or whatever
-  ///     preempts it. Other tasks report their own wait, or that they are queued.
+  /// @param decision the decision to show in the current task's status. It is either the task's own
+  ///     or one that takes precedence over it. The other tasks show why they wait, or that they are
+  ///     queued.
   public static List<TaskStatusUpdate> statuses(Situation situation, Decision decision) {
     Optional<TaskView> current = currentTask(situation);
     return situation.view().tasks().orElse(List.of()).stream()

@@ -65,8 +65,8 @@ record GiveUpSiteTask(String site) implements SiteTask {
                 .formatted(Health.describe(member)));
   }
 
-  /// Checks the quorum and the leader first, because the site may have returned since it was
-  /// marked.
+  /// Plans the removal of one of the lost site's members. The site may have come back, so this
+  /// first checks whether the quorum needs the member and whether it is the leader.
   private static TaskVerdict planMemberRemoval(Situation situation, MemberReport.Listed member) {
     Health health = situation.health().orElseThrow();
     MemberReport leader = situation.view().confirmedLeader().orElseThrow().report();

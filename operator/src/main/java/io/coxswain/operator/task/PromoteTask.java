@@ -37,7 +37,8 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
   }
 
   private Optional<TaskVerdict> checkDifferences(ClusterView view) {
-    // Both clusters reject writes until an interrupted switchover is finished.
+    // Skip the check when resuming an interrupted switchover, because both clusters reject writes
+    // until it finishes.
     boolean resumes =
         ReplicatorRequest.replicatorReport(view)
             .filter(report -> report.getLocal().getState().getSuccessor() != 0)
@@ -95,7 +96,8 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
         .orElseGet(() -> request().planSend(view));
   }
 
-  /// A replicator of release 0.3 promotes a fenced cluster without consent, so the operator checks it.
+  /// Why the task is rejected if the cluster is fenced and the task does not ask to unfence it. The
+  /// operator checks this because a replicator of release 0.3 does not.
   private Optional<String> missingConsent(ClusterView view) {
     return Standbys.isFenced(view) && !unfences()
         ? Optional.of(
@@ -109,7 +111,8 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
     return spec.forces() && Boolean.TRUE.equals(spec.unfence());
   }
 
-  /// Release 0.3 reads `force-unfence-` as `force-`.
+  /// Builds the promotion request, whose name prefix selects the mode. A replicator of release 0.3
+  /// treats the prefix `force-unfence-` as `force-`.
   private ReplicatorRequest request() {
     String forced = unfences() ? "force-unfence-" : "force-";
     return new ReplicatorRequest((spec.forces() ? forced : "switch-") + uid, "promotion");

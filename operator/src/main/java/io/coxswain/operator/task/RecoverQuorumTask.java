@@ -39,7 +39,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
   /// A healthy member responds within this time after it starts.
   private static final Duration START_MAX = Duration.ofMinutes(1);
 
-  /// How long to wait for the restarts that prove a volume empty. Without that proof the volume is kept, and a person must delete it.
+  /// How long to wait for a member to restart often enough to prove that its volume is empty.
+  /// Without that proof the volume is kept, and the user must delete it.
   private static final Duration CONFIRM_EMPTY_MAX = Duration.ofMinutes(3);
 
   /// Compares logs by last term and then last index, as an election does (Raft thesis, 3.6.1).
@@ -172,7 +173,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
         .collect(Collectors.toMap(pod -> pod, pod -> view.report(pod).orElseThrow()));
   }
 
-  /// A newly added member has neither the data nor the member list yet.
+  /// Whether the member appears as started in its own member list. A newly added member has neither
+  /// the data nor the member list yet.
   private static boolean hasJoined(MemberReport report) {
     return report.membership().members().stream()
         .anyMatch(member -> member.memberId().equals(report.memberId()) && member.hasStarted());
@@ -216,7 +218,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
         .or(() -> silent.stream().flatMap(pod -> whyMayStillRun(view, pod).stream()).findFirst());
   }
 
-  /// Why a recovery from this survivor would destroy data on a Terminating PVC that the survivor may not have.
+  /// Describes how a recovery from this survivor could lose data that exists only on a Terminating
+  /// PVC; empty if there is no such risk.
   private static Optional<String> dataLossRisk(ClusterView view, String survivor) {
     String runbook = "; see docs/runbooks/pvc-deleted.md";
     if (TerminatingVolumes.isUsedBy(view, survivor)) {

@@ -62,8 +62,8 @@ public final class SucceededTasks implements Rule {
         || siteOperationOrPromotion(spec).isPresent();
   }
 
-  /// Site operations and promotions are hashed separately, so that existing records of the other
-  /// operations stay valid.
+  /// The value to hash for a site operation, fencing or promotion; empty for other tasks. These are
+  /// hashed separately, so that the hashes already recorded for other tasks stay valid.
   private static Optional<Object> siteOperationOrPromotion(StoreTaskSpec spec) {
     boolean aboutSites =
         spec.giveUpSite() != null || spec.takeOwnership() != null || spec.endTurn() != null;

@@ -36,7 +36,7 @@ final class TenantComparison {
         .filter(tenant -> stored.stream().noneMatch(tenant::conflictsWith))
         .forEach(tenant -> changes.add(new TenantChange.Put(tenant)));
     if (changes.isEmpty()) {
-      // Tenants that swap prefixes wait for each other, so one is deleted and then created again.
+      // Two tenants that swap prefixes block each other. Delete one, which a later plan recreates.
       stored.stream()
           .filter(tenant -> outdated.stream().anyMatch(tenant::conflictsWith))
           .findFirst()
@@ -87,7 +87,8 @@ final class TenantComparison {
     return wanted.stream().filter(tenant -> tenant.name().equals(present.name())).findFirst();
   }
 
-  /// Omits the prefix, because support bundles contain the status and must not contain keys.
+  /// Describes a conflict for the status. The message omits the key prefix, because support bundles
+  /// include the status and must not contain keys.
   private static String describe(Map.Entry<String, String> conflict) {
     String entry = WantedTenants.describe(conflict.getKey());
     String rival = conflict.getValue();

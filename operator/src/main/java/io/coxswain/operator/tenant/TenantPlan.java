@@ -31,7 +31,8 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
         .flatMap(stored -> leader.flatMap(LeaderView::auth).map(auth -> of(view, auth, stored)));
   }
 
-  /// An inherited user keeps its limits.
+  /// Computes the plan. A user inherited from the other cluster of a primary and standby pair keeps
+  /// its limits, although the spec does not list it.
   private static TenantPlan of(ClusterView view, AuthState auth, List<Tenant> stored) {
     List<String> names =
         InheritedUsers.of(view, auth).stream().map(user -> WantedTenants.USER + user).toList();

@@ -13,10 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The users that a cluster has from the other cluster of its pair, and that its own spec lacks.
+/// Finds inherited users: those replicated from the other cluster of a primary and standby pair,
+/// and missing from this cluster's spec.
 ///
-/// The status records the opposite: the users that the operator may delete. A user is therefore
-/// also kept if it arrives just before a promotion, or if the status is lost.
+/// The status does not list the inherited users. It lists the users that the operator may delete,
+/// and all others are kept. A user is therefore safe even if it is replicated just before a
+/// promotion, or if the status is lost.
 public final class InheritedUsers {
   private InheritedUsers() {}
 

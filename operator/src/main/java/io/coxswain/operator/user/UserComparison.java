@@ -66,7 +66,8 @@ final class UserComparison {
     boolean enabled =
         Optional.ofNullable(view.spec().auth()).filter(AuthSpec::judgesCallers).isPresent();
     List<String> inherited = InheritedUsers.of(view, store);
-    // A spec that has never had auth does not ask to disable it.
+    // If root is inherited, this spec has never enabled authentication, so the missing setting is
+    // not a request to disable it.
     if (!enabled && !inherited.contains(UserSpec.ROOT)) {
       planDisableAuth();
     }

@@ -219,7 +219,7 @@ public record ClusterNames(String namespace, String name) {
         .orElse(0);
   }
 
-  /// The ordinal of one of our pods; empty for a name that isn't one.
+  /// The ordinal in a pod name; empty if the name does not belong to this cluster.
   public Optional<Integer> ordinal(String pod) {
     String prefix = name + "-";
     if (!pod.startsWith(prefix)) {
@@ -250,7 +250,7 @@ public record ClusterNames(String namespace, String name) {
     return (tls ? "https://" : "http://") + host(pod) + ":" + PEER_PORT;
   }
 
-  /// The pod behind a peer URL; empty if the URL isn't one of ours.
+  /// The pod that a peer URL points to; empty if it is not a pod of this cluster.
   public Optional<String> podOfPeerUrl(String url) {
     // Fast path, because this runs for every member in every reconcile. Most URLs were written by
     // the operator and need no parser.

@@ -127,8 +127,8 @@ public record ClusterView(
     return confirmedLeader().map(leading -> leading.report().membership());
   }
 
-  /// The listed members by pod, in the order of their ordinals; a member whose peer URL isn't one of
-  /// ours is left out. Empty if the list is unknown.
+  /// The member list by pod name, in ordinal order. Members that do not run in this StoreCluster's
+  /// pods are omitted. Empty if the member list is unknown.
   public Map<String, MemberReport.Listed> membersByPod() {
     SortedMap<String, MemberReport.Listed> byPod = new TreeMap<>(ClusterNames.BY_ORDINAL);
     membership()
@@ -138,7 +138,7 @@ public record ClusterView(
     return byPod;
   }
 
-  /// The pod of a member; empty if its peer URL isn't one of ours.
+  /// The pod of a member; empty if the member does not run in this StoreCluster's pods.
   public Optional<String> podOf(MemberReport.Listed member) {
     if (spec.site() != null) {
       return SiteUrls.podOf(this, spec.site(), member);

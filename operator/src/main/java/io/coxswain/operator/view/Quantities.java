@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /// Kubernetes quantities, such as `0.5`, `100m`, `1.5Gi` or `1e3`.
 public final class Quantities {
-  /// Checked before parsing, because fabric8's `Quantity` accepts text that the API server rejects,
-  /// and only fails on it later.
+  /// The syntax of a valid quantity. It is checked before parsing, because fabric8's `Quantity`
+  /// accepts text that the API server rejects, and fails only later.
   private static final Pattern FORM =
       Pattern.compile(
           "[+-]?([0-9]{1,30}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]{1,2})?");

@@ -24,7 +24,7 @@ public record SitesView(
     Optional<Endpoint> remoteLeader,
     boolean usedJoinSecret,
     Optional<Integer> minAvailable) {
-  /// For a cluster without `spec.site`.
+  /// The view of a cluster without `spec.site`.
   public static final SitesView NONE =
       new SitesView(Optional.empty(), Map.of(), Optional.empty(), false, Optional.empty());
 
@@ -36,7 +36,7 @@ public record SitesView(
     return answers.getOrDefault(peerUrl, new MemberCallResult.NotAsked<>("it was not queried"));
   }
 
-  /// Empty if the member did not respond at a peer URL.
+  /// A member's report; empty if the member did not respond at a peer URL.
   public Optional<MemberReport> report(MemberId member) {
     return answers.values().stream()
         .flatMap(answer -> answer.response().stream())

@@ -117,8 +117,8 @@ final class Additions {
                     Joins.nextAttempt(view, join.orElseThrow()), Reason.SCALING_OUT));
   }
 
-  /// An ordinal can be reused only after its previous member's PVC is deleted, because the member
-  /// ID in that data is permanently removed.
+  /// Checks for a PVC left by the previous member with this ordinal. That PVC must be deleted
+  /// first, because its data holds a removed member ID, which can never rejoin.
   private static Optional<Decision> checkOrdinalReusable(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
         .flatMap(volume -> handleLeftoverVolume(view, volume));

@@ -47,9 +47,9 @@ public final class ReplaceLostMember implements Rule {
         : Optional.empty();
   }
 
-  /// A replacement preempts other operations, which may be waiting for the lost member and are
-  /// planned again afterwards. It does not preempt the cleanup of a removed member, which would be
-  /// forgotten.
+  /// Whether a replacement may begin. It interrupts other operations, because they may be waiting
+  /// for the lost member and can be planned again. It waits only for the cleanup of a removed
+  /// member, because an interrupted cleanup would never resume.
   private static boolean mayBegin(ClusterView view) {
     return Removals.awaitingCleanup(view).isEmpty();
   }

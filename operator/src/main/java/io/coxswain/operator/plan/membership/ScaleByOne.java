@@ -53,14 +53,14 @@ public final class ScaleByOne implements Rule {
     if (list.get().changing()) {
       return Optional.of(waitDecision("waiting for a membership change to complete"));
     }
-    // A new operation would overwrite the removal in the status, and its PVC would never be
-    // deleted.
+    // Finish the previous removal first. A new operation would overwrite it in the status, and the
+    // removed member's PVC would never be deleted.
     if (Removals.awaitingCleanup(view).isPresent()) {
       return Optional.of(
           waitDecision("waiting for the pod and PVC of a removed member to be deleted"));
     }
-    // A surplus learner never becomes ready, so joins, restarts and migrations would all wait for
-    // it.
+    // Remove a surplus learner first. It never becomes ready, so it would block all joins, restarts
+    // and migrations.
     Optional<String> surplusLearner =
         situation.learner().map(Map.Entry::getKey).filter(pod -> !situation.isWanted(pod));
     if (surplusLearner.isPresent()) {

@@ -28,7 +28,8 @@ public final class ChangePeerUrls implements Rule {
                     .filter(acceptsTarget)
                     .isPresent());
     Optional<MemberReport.Membership> list = view.membership();
-    // A pod that restarts is made from the template, which can lag behind the spec.
+    // The pod template must accept the new scheme too. It can lag behind the spec, and recreated
+    // pods are built from it.
     boolean templateAccepts =
         view.statefulSet().map(set -> set.template().transport()).filter(acceptsTarget).isPresent();
     if (!ready || !templateAccepts || list.isEmpty() || list.get().changing()) {

@@ -121,12 +121,14 @@ public final class RollByOne implements Rule {
   /// lost their data, have no volume yet or were abandoned by a quorum recovery are ignored,
   /// because the pod spec is not their problem.
   private static Optional<PodView> failingUpdatedPod(ClusterView view, Rollout rollout) {
-    // Without a quorum no pod is ready, and the quorum may need the outdated ones.
+    // Ignore readiness while there is no leader. No pod is ready then, and restoring the quorum may
+    // require restarting the outdated pods.
     boolean hasLeader = view.confirmedLeader().isPresent();
     return view.pods().values().stream()
         .filter(pod -> !rollout.outdated().contains(pod))
         .filter(pod -> !pod.running() || (hasLeader && !pod.ready() && pod.restarts() > 0))
-        // A pod without a member exits at every start, whatever its spec.
+        // Ignore crashes of a pod that is not in the member list: it exits at every start, whatever
+        // its spec.
         .filter(pod -> pod.restarts() == 0 || LastKnownList.hasMember(view, pod.name()))
         .filter(pod -> LostData.of(view, pod.name()).isEmpty() && hasVolume(view, pod))
         .filter(pod -> pod.lastError().filter(end -> end.contains(GIVEN_UP)).isEmpty())

@@ -23,7 +23,8 @@ public final class Adoption {
 
   private Adoption() {}
 
-  /// The next decision about such PVCs, before any member starts; empty if there are none.
+  /// The next decision about leftover PVCs, which must be handled before any member starts; empty
+  /// if there are none.
   public static Optional<Decision> planNextStep(ClusterView view) {
     return checkForeignVolumes(view).or(() -> checkTlsKept(view)).or(() -> adopt(view));
   }

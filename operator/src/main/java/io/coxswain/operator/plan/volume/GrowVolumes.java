@@ -51,8 +51,8 @@ public final class GrowVolumes implements Rule {
     return volumesNotMigrating(situation).filter(volume -> volume.requestedBytes() < wanted);
   }
 
-  /// Requests the next expansion. A pending expansion without a request time, which an older
-  /// operator did not record, is requested again to start its timeout.
+  /// Requests the next PVC expansion. Older operators did not record the request time, so their
+  /// pending expansions are requested again to start the timeout.
   private static Optional<Decision> requestExpansion(
       Situation situation, List<VolumeView> pending) {
     ClusterView view = situation.view();

@@ -53,7 +53,8 @@ public final class MigrateVolumes implements Rule {
       return Optional.of(waitDecision("recreating the StatefulSet; its pods keep running"));
     }
     return VolumeMigration.hasOutdatedPvcTemplate(view, set)
-        // A PVC that is not ours would block the creation of the next StatefulSet.
+        // Handle PVCs that this StoreCluster does not own first, because they would block
+        // recreating the StatefulSet.
         ? Adoption.planNextStep(view).or(() -> Optional.of(recreateStatefulSet(situation, set)))
         : recreateUnboundVolume(view, set).or(() -> migrateNext(situation));
   }
@@ -82,9 +83,9 @@ public final class MigrateVolumes implements Rule {
                 "PVC %s was never bound; recreating it".formatted(volume.name())));
   }
 
-  /// Migrates the next member. The extra member goes first if its own volume is outdated, to prove
-  /// that new volumes can be provisioned. Its copy is kept, however, while another member's PVC is
-  /// Terminating.
+  /// Migrates the next member. If the temporary extra member has an outdated volume, it goes first,
+  /// to prove that new volumes can be provisioned. The exception is while another member's PVC is
+  /// Terminating, when the extra member's copy of the data is kept.
   private static Optional<Decision> migrateNext(Situation situation) {
     ClusterView view = situation.view();
     int replicas = view.spec().wantedReplicas();

@@ -20,7 +20,8 @@ public final class RenewClaimTemplate implements Rule {
     boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
     return view.statefulSet()
         .filter(set -> !set.deleting() && isTooSmall(view, set))
-        // A PVC that is not ours would block the creation of the next StatefulSet.
+        // Wait while a PVC is not owned by this StoreCluster, because it would block recreating the
+        // StatefulSet.
         .filter(_ -> settled && Adoption.planNextStep(view).isEmpty())
         .map(set ->
             new Decision.Act(
