@@ -15,7 +15,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
     return new KeyedCertificate(certificate.certificates().getFirst(), key.privateKey());
   }
 
-  /// Whether the key is that of the certificate.
+  /// Whether the private key belongs to the certificate's public key.
   public boolean keyMatches() {
     String algorithm =
         switch (key.getAlgorithm()) {

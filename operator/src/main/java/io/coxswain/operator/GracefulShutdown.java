@@ -24,8 +24,8 @@ record GracefulShutdown(
 
   static void configure(ConfigurationServiceOverrider overrider) {
     overrider
-        // After this time JOSDK interrupts the reconciles and returns without waiting for them.
-        // The process must be gone by then.
+        // Set JOSDK's timeout so high that the process exits first. At this timeout, JOSDK would
+        // interrupt the reconciles and return without waiting for them.
         .withReconciliationTerminationTimeout(Duration.ofHours(1))
         .withCloseClientOnStop(false);
   }

@@ -48,7 +48,8 @@ final class LeaderElection {
             LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(held.name())
                 .withLeaseNamespace(held.namespace())
                 .withIdentity(identity)
-                // JOSDK would also exit in a graceful shutdown, before the Lease is released.
+                // Disable JOSDK's exit on loss of leadership. It would also end a graceful shutdown
+                // before the Lease is released.
                 .withExitOnStopLeading(false)
                 .withLeaderCallbacks(
                     new LeaderCallbacks(this::onElected, this::onStopLeading, this::logNewLeader))
@@ -74,7 +75,8 @@ final class LeaderElection {
         .ifPresent(found -> clearHolder(client, found));
   }
 
-  /// The update carries the resourceVersion, so it fails if another replica has taken the Lease.
+  /// Removes the holder from the Lease. The update carries the resourceVersion, so it fails if
+  /// another replica has taken the Lease.
   private static void clearHolder(KubernetesClient client, Lease held) {
     held.getSpec().setHolderIdentity(null);
     client.resource(held).update();
@@ -88,7 +90,7 @@ final class LeaderElection {
   private void onStopLeading() {
     if (!stopping) {
       LOG.error("lost the leader election Lease and is exiting");
-      // System.exit would run the shutdown hook, which lets reconciles continue.
+      // Halt, because System.exit would run the shutdown hook, which lets reconciles continue.
       Runtime.getRuntime().halt(1);
     }
   }

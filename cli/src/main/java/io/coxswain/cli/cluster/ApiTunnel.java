@@ -40,7 +40,7 @@ final class ApiTunnel {
   ///
   /// @param proxy the HTTP or SOCKS proxy in front of the server
   static URI open(HostAndPort server, Optional<URI> proxy) {
-    // A socket takes its proxy's password only from the default authenticator.
+    // Set the JVM's default authenticator, which is the only way to give a socket a proxy password.
     proxy.map(URI::getUserInfo).map(ProxyLogin::new).ifPresent(Authenticator::setDefault);
     ApiTunnel tunnel = new ApiTunnel(server, proxy.map(ApiTunnel::toProxy).orElse(Proxy.NO_PROXY));
     try {
@@ -85,7 +85,7 @@ final class ApiTunnel {
         Thread.startVirtualThread(() -> serve(client));
       }
     } catch (IOException _) {
-      // The client's next request fails with a refused connection.
+      // Ignored: the Kubernetes client reports a refused connection on its next request.
     }
   }
 
@@ -103,7 +103,7 @@ final class ApiTunnel {
       Thread.startVirtualThread(() -> copy(client, upstream));
       copy(upstream, client);
     } catch (IOException | UncheckedIOException _) {
-      // The client reports the closed connection.
+      // Ignored: the Kubernetes client sees the closed connection and reports the error.
     }
   }
 

@@ -68,7 +68,7 @@ public final class ArchivePod {
             .orElseThrow();
   }
 
-  /// The flags with which the agent reaches the members.
+  /// The backup agent's command-line flags for connecting to the members.
   public List<String> memberFlags() {
     return agentFlags("--(endpoints|server-name|credentials)=.*");
   }
@@ -106,7 +106,9 @@ public final class ArchivePod {
     }
   }
 
-  /// Escapes the bytes that depend on the container's locale, or would make the key look like a flag.
+  /// Escapes a key for the command line. Spaces and bytes outside printable ASCII become `\xNN`, so
+  /// that the container's locale cannot change them. A leading `-` is escaped too, so that the key
+  /// is not parsed as a flag.
   private static String escapeKeyArgument(String key) {
     if (key.indexOf(0xfffd) >= 0) {
       throw new UserError("the key has bytes that this locale cannot decode. Write them as \\xNN.");

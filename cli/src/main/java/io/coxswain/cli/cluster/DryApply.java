@@ -35,6 +35,8 @@ public final class DryApply {
     }
   }
 
+  /// Returns the StoreCluster that applying the manifest would produce.
+  ///
   /// @param present the existing StoreCluster, or empty if the apply would create it
   public static UntypedStoreCluster run(
       KubernetesCluster cluster, Optional<UntypedStoreCluster> present, ObjectNode file) {

@@ -105,9 +105,8 @@ final class ExecPlugin {
 
   private boolean isInteractive() throws IOException, InterruptedException {
     String mode = requireNonNullElse(exec.getInteractiveMode(), "IfAvailable");
-    // Ask the shell whether stdin is a terminal. System.console() would also require stdout to be
-    // one, which it is not in `status
-    // less`.
+    // Ask the shell whether stdin is a terminal. System.console() cannot tell, because it is also
+    // null when only stdout is redirected, such as to a pager.
     boolean interactive =
         !mode.equals("Never")
             && new ProcessBuilder("/bin/sh", "-c", "test -t 0").inheritIO().start().waitFor() == 0;

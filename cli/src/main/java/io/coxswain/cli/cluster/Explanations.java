@@ -35,7 +35,8 @@ public final class Explanations {
               + " kubectl.";
       case HttpURLConnection.HTTP_FORBIDDEN ->
           description + ". docs/cli.md lists the RBAC permissions that each command needs.";
-      // The API server quotes the whole object before it names a misspelled field.
+      // Keep only the end of a strict decoding error, which names the misspelled field. The text
+      // before it quotes the whole object.
       default ->
           description.replaceFirst(
               "(?s).*strict decoding error: (.*)",

@@ -159,8 +159,9 @@ public final class KubernetesCluster implements Cluster {
     return members;
   }
 
-  /// Merges the given credentials over a Secret: that of a user who is given without a password,
-  /// or else the first readable one of `secrets`.
+  /// Returns the credentials from the command line, with missing entries filled in from a Secret.
+  /// If a username was given without a password, that user's Secret is used. Otherwise the first
+  /// readable one of `secrets` is used.
   public Map<String, String> credentials(List<String> secrets) {
     String user = givenCredentials.get(ClientCredentials.USERNAME);
     Map<String, String> credentials = new HashMap<>(givenCredentials);

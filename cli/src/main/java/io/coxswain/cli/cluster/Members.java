@@ -67,9 +67,9 @@ public final class Members implements AutoCloseable {
     return read(addresses, MemberCall.describe(DESCRIBE_TIMEOUT));
   }
 
-  /// Sends a request without side effects to all members. If the first requests of this process
-  /// time out and no member responds, it retries once: their deadline includes loading gRPC, which
-  /// can use all of it on a busy machine.
+  /// Sends a read-only request to all members. The first request of this process is retried once if
+  /// it times out and no member responds. On a busy machine, loading gRPC can use up that request's
+  /// whole deadline.
   public <T> List<Reply<T>> read(List<Address> addresses, MemberCall<T> request) {
     boolean first = !firstRequestSent.getAndSet(true);
     List<Reply<T>> replies = send(addresses, request);

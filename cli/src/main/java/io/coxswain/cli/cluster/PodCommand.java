@@ -37,7 +37,8 @@ final class PodCommand {
       }
       return exitCode;
     } catch (KubernetesClientException refused) {
-      // A failed WebSocket handshake does not always carry its HTTP status.
+      // Always suggest checking RBAC, because a failed WebSocket handshake may lack the HTTP status
+      // that would identify the cause.
       throw new UserError(
           "cannot execute the command in the pod: %s. Check that you have the RBAC permissions get"
               + " and create on pods/exec.",

@@ -6,7 +6,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs a `coxswain-store standby` command in the replicator's pod, which can reach both clusters of a pair.
+/// Runs a `coxswain-store standby` command in the replicator's pod, which can reach both the
+/// primary and the standby cluster.
 public final class ReplicatorPod {
   private static final String CONTAINER = AuxiliaryPod.REPLICATOR.label();
   private static final String PAIR_FLAGS = "--(remote-)?(endpoints|server-name|credentials)=.*";

@@ -54,7 +54,8 @@ final class ConnectCommand extends Subcommand {
       ClusterNames names = cluster.names();
       SiteSpec site = cluster.fetchStoreCluster().getSpec().site();
       String root = names.userSecret(UserSpec.ROOT);
-      // Only the owner site has the root password, and a standby has none before its promotion.
+      // With sites or a standby, fall back to the operator's Secret, because the root password may
+      // be missing. Only the owner site has it, and a standby has none before its promotion.
       Map<String, String> credentials =
           cluster.credentials(
               site == null && cluster.fetchStoreCluster().getSpec().standby() == null
@@ -82,8 +83,9 @@ final class ConnectCommand extends Subcommand {
     }
   }
 
-  /// Whether `ETCDCTL_DIAL_TIMEOUT` can be set. etcdctl rejects a flag whose environment variable
-  /// is also set, so a shell, where the user may pass the flag, does not get the variable.
+  /// Whether the command is etcdctl without `--dial-timeout`. Only then is it safe to set
+  /// `ETCDCTL_DIAL_TIMEOUT`, because etcdctl rejects a flag whose variable is also set. A shell
+  /// does not get the variable, because the user may pass the flag there.
   private boolean isEtcdctlWithoutDialTimeout() {
     return !command.isEmpty()
         && Path.of(command.getFirst()).endsWith("etcdctl")

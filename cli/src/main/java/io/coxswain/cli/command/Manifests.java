@@ -42,6 +42,8 @@ record Manifests(KubernetesCluster cluster, String namespace) {
       List.of(
           ClientCredentials.CA_CERTIFICATE, ClientCredentials.CERTIFICATE, ClientCredentials.KEY);
 
+  /// Copies the spec fields that mean the same in another Kubernetes cluster.
+  ///
   /// @param more the JSON pointers of further fields to copy
   ObjectNode portableSpec(StoreCluster resource, String... more) {
     JsonNode source = serialization().convertValue(resource.getSpec(), JsonNode.class);

@@ -112,7 +112,8 @@ final class PlanCommand extends Subcommand {
   private static List<Forecast.Stage> forecast(
       KubernetesCluster cluster, UntypedStoreCluster proposed) {
     List<Pod> pods = cluster.pods();
-    // The image and version matter only for a cluster that is not bootstrapped yet.
+    // The CLI does not know the operator's default image and version, so it passes placeholders.
+    // They matter only for a cluster that is not bootstrapped yet.
     PlanSettings settings =
         new PlanSettings(
             "(the operator's image)",

@@ -47,8 +47,8 @@ final class PrefixRestoreOptions {
           "With --prefix: read the backups of this cluster ID, such as the one before a restore.")
   @Nullable String clusterId;
 
-  /// Whether a prefix restore is requested. Throws if the prefix is empty, or missing although a
-  /// related flag is set, because that must not turn into a restore of the whole cluster.
+  /// Whether `--prefix` is set. Throws if its value is empty, or if a flag that needs it is set
+  /// without it. Such a mistake must not start a restore of the whole cluster.
   boolean isRequested() {
     if (prefix == null && (dryRun || detachExpired || recreateLeased || clusterId != null)) {
       throw new UserError(

@@ -106,15 +106,15 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
         confirmPvcDeletion(name, pod);
         Pod user = cluster.resourceClient(Pod.class).withName(pod).get();
         delete(pvc);
-        // A PVC stays until the pod that uses it is gone.
+        // Delete the pod too, because Kubernetes keeps a deleted PVC while a pod uses it.
         Optional.ofNullable(user).ifPresent(this::deleteIfPresent);
         terminal.printProgress("Deleted the PVC " + name);
       }
     }
   }
 
-  /// Whether the PVC belongs to a member that is not in the cluster. The condition alone is not
-  /// proof, because it can refer to an earlier PVC of the same name.
+  /// Whether the PVC belongs to a member that is not in the cluster. The `VolumeKept` condition
+  /// does not prove this, because it can refer to an earlier PVC of the same name.
   private static boolean holdsOldData(StoreCluster resource, PersistentVolumeClaim pvc) {
     String member = pvc.getMetadata().getAnnotations().get(ClusterNames.MEMBER_ID_ANNOTATION);
     return member != null

@@ -73,7 +73,9 @@ final class Requests {
     }
   }
 
-  /// @param verb part of the task's name
+  /// Creates a StoreTask with the given spec.
+  ///
+  /// @param verb the word for the operation in the task's generated name
   void submitTask(KubernetesCluster cluster, Terminal terminal, String verb, StoreTaskSpec spec)
       throws InterruptedException {
     StoreTask task = new StoreTask();

@@ -40,8 +40,8 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
         .toList();
   }
 
-  /// Throws if `site` is this site. Only the operator can reject an unknown name, because a site
-  /// without members is not in the status.
+  /// Throws if `site` names this StoreCluster's own site. Unknown names are left for the operator
+  /// to reject, because the status does not list sites that have no members.
   void requireOtherSite(String site, String hint) {
     if (site.equals(own.name())) {
       throw new UserError("%s is the site of %s itself. %s", site, title, hint);

@@ -7,7 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags that describe the Secret with which the other cluster of a pair calls this one.
+/// The flags for generating the Secret that the other cluster of a primary-standby pair uses to
+/// connect to this cluster.
 final class StandbyCredentials {
   @Option(
       names = "--secret",
@@ -43,8 +44,8 @@ final class StandbyCredentials {
     if (spec.auth() == null) {
       return manifests(cluster).renderSecretCopy(cluster.names().clientSecret(), secret);
     }
-    // Require a user with a certificate, because a password is valid only while its own site is the
-    // primary.
+    // Require a user that authenticates with a certificate. A password works only while the cluster
+    // that generated it is the primary.
     if (spec.wantedUsers().stream()
         .noneMatch(one -> one.name().equals(user) && one.mayDoEverything() && !one.hasPassword())) {
       throw new UserError(

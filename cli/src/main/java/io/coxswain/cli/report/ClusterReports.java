@@ -78,7 +78,8 @@ public final class ClusterReports {
     return activeVoters * 2 > others.size() + 1;
   }
 
-  /// The levels come from the members, or from the status if none responds.
+  /// Reads the current and supported feature levels from the members' responses, or from the
+  /// StoreCluster's status if no member responds.
   private static Optional<ClusterReport.FeatureLevel> featureLevel(Facts facts) {
     Optional<FeatureLevelStatus> recorded =
         Optional.ofNullable(facts.status().version()).map(VersionStatus::featureLevel);

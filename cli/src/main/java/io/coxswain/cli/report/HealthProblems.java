@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 final class HealthProblems {
   private HealthProblems() {}
 
-  /// Omits stalled writes and unresponsive members, because [Problems] reports them with more
-  /// context.
+  /// Converts the health findings into problems. Findings about stalled writes and unresponsive
+  /// members are skipped, because [Problems] reports them with more context.
   static List<Problem> of(Facts facts, List<Member> members) {
     return facts.healthFindings().stream()
         .filter(finding -> !finding.getCause().equals(HealthFindings.WRITES_STALLED))
@@ -25,7 +25,8 @@ final class HealthProblems {
         .toList();
   }
 
-  /// The peers' evidence about a member that does not respond to the CLI. It may be empty.
+  /// Returns what other members report about an unreachable member, as text to append to a message.
+  /// The text is empty if they report nothing.
   static String peerEvidence(Facts facts, String member) {
     return facts.healthFindings().stream()
         .filter(finding -> isUnreachable(finding, member))

@@ -12,10 +12,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/// One member's part of a [TimingReport].
+/// One member's input to a [TimingReport].
 ///
-/// @param history empty if the member's version keeps none
-/// @param receivedAt the time that the history's ages count from
+/// @param history the timing history; empty if the member's version keeps none
+/// @param receivedAt when the response arrived; the ages in the history are relative to this time
 public record MemberHistory(
     DescribeResponse described,
     Optional<DescribeTimingHistoryResponse> history,

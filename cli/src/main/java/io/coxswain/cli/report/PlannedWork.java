@@ -32,8 +32,9 @@ final class PlannedWork {
                 phase == MemberStatus.Phase.RUNNING || phase == MemberStatus.Phase.FAILING);
   }
 
-  /// Whether the site holds the turn, the lock that lets one site at a time stop a member. The lock
-  /// never expires, so it is ignored unless the condition `SitesHealthy` is true.
+  /// Whether the site holds the turn, a lock that lets one site at a time stop a member. A stuck
+  /// site could hold that lock forever, so it counts only while the `SitesHealthy` condition is
+  /// true.
   static boolean hasTurn(Facts facts, @Nullable String site) {
     return SitesReport.of(facts)
             .map(SitesReport::turn)

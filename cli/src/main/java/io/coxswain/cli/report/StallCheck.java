@@ -26,7 +26,8 @@ final class StallCheck {
     return describe.get();
   }
 
-  /// Whether the most up-to-date member knows a leader, but reports that it is not working.
+  /// Whether the most up-to-date member reports that the cluster has a leader, but that the leader
+  /// has stalled.
   static boolean isStallReported(List<Reply<DescribeResponse>> replies) {
     return replies.stream()
         .flatMap(reply -> reply.response().stream())

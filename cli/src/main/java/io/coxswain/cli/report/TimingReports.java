@@ -41,8 +41,9 @@ public final class TimingReports {
   private final List<MemberHistory> members;
 
   private record ObservedEpoch(Instant at, TimingEpoch epoch) {
-    /// Merges two observations of an epoch. The earlier reason wins, because it explains the
-    /// change; a later one may only say why the leader keeps the timeouts.
+    /// Merges two observations of the same timeout epoch, keeping the earlier one's reason. That
+    /// reason explains why the timeouts changed; a later one may only say why the leader keeps
+    /// them.
     ObservedEpoch merge(ObservedEpoch other) {
       if (other.at.isBefore(at)) {
         return other.merge(this);
@@ -146,11 +147,13 @@ public final class TimingReports {
     byEpoch.merge(currentEpoch().epoch().getEpoch(), currentEpoch(), ObservedEpoch::merge);
     List<ObservedEpoch> ordered = new ArrayList<>();
     for (ObservedEpoch seen : byEpoch.descendingMap().values()) {
-      // A member that catches up sees old epochs after the cluster has replaced them.
+      // Skip an epoch that was first seen after its successor. This happens when a lagging member
+      // catches up.
       if (!ordered.isEmpty() && seen.at().isAfter(ordered.getFirst().at())) {
         continue;
       }
-      // An epoch that repeats the values, as the first leader's does, is not a change.
+      // Drop the later epoch if its timeouts are unchanged, as they are in the first leader's
+      // epoch.
       if (!ordered.isEmpty() && seen.timeouts().equals(ordered.getFirst().timeouts())) {
         ordered.removeFirst();
       }

@@ -141,7 +141,8 @@ public final class StatusScreen {
           Tone.PLAIN,
           "the leader will move to %s if it stays the better site".formatted(sites.leaderTarget()));
     }
-    // The owner site and the turn exist only in clusters that operators manage.
+    // Show the owner site and the turn (the lock for stopping a voter) only for operator-managed
+    // clusters. Other clusters have neither.
     if (report.operator() != null || sites.owner() != null) {
       appendLine("Owner", Tone.PLAIN, Objects.requireNonNullElse(sites.owner(), "none"));
       appendLine(

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /// Lays out the charts of `timing`: a label, a chart, and the newest and the largest value in each line.
 final class TimingCharts {
-  /// The smallest full-scale value of a chart. Lower latencies threaten no timeout, and must not
-  /// look like spikes.
+  /// The minimum for the top of a chart's y-axis. Latencies below it are too small to cause a
+  /// timeout, so they must not be scaled up to look like spikes.
   private static final double TOP_MILLIS_MIN = 10;
 
   /// The maximum number of round-trip charts, which covers all pairs of five members.

@@ -9,7 +9,8 @@ import java.util.List;
 
 /// The screen of `timing`: the timeouts in force, the charts, and the changes with their reasons.
 public final class TimingScreen {
-  /// Members start at epoch 0, and the first leader commits the values of its flags as epoch 1.
+  /// The number of the first committed timeout configuration (epoch). Members start at epoch 0, and
+  /// the first leader commits the timeouts from its flags as epoch 1.
   private static final long BOOTSTRAP_EPOCH = 1;
 
   private final TimingReport report;

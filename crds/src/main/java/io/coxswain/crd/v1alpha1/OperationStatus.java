@@ -36,7 +36,7 @@ public record OperationStatus(
           @Size(max = 64) @Nullable String volumeUid)
       implements OperationStatusLeavingBuilder.With {}
 
-  /// Attempts that missed the join deadline.
+  /// The attempts to add a member that failed because it did not catch up before the join deadline.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

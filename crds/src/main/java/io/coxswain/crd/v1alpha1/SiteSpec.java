@@ -85,7 +85,7 @@ public record SiteSpec(
     this(name, peerURL, role, peerCertificateName, join, leave, null);
   }
 
-  /// When a site's PodDisruptionBudget allows an eviction that the quorum can afford.
+  /// When a site's PodDisruptionBudget allows a pod to be evicted, provided that a quorum remains.
   public enum Evictions {
     @JsonProperty("DuringTurn")
     DURING_TURN,
@@ -103,7 +103,7 @@ public record SiteSpec(
     TIE_BREAKER
   }
 
-  /// How a site first reaches the others.
+  /// The endpoints and credentials with which a new site joins the existing sites.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -28,7 +28,8 @@ public record StandbyStatus(
         @Size(max = DECLARED_USERS_MAX) @Nullable List<@Size(max = 253) String> declaredUsers)
     implements StandbyStatusBuilder.With {
 
-  /// Room for the users of several specs, while the removed ones await deletion.
+  /// The maximum number of users recorded in the status. It exceeds the spec's limit, because users
+  /// that were removed from the spec stay recorded until they are deleted.
   public static final int DECLARED_USERS_MAX = 256;
 
   /// A status without users.

@@ -82,7 +82,7 @@ public record StoreTaskSpec(
 
   private static final int DEADLINE_SECONDS = 600;
 
-  /// A task other than a fence.
+  /// Creates a spec without the `fence` field.
   ///
   /// @deprecated Use [StoreTaskSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -116,7 +116,7 @@ public record StoreTaskSpec(
         null);
   }
 
-  /// A task that concerns neither a standby nor sites.
+  /// Creates a spec without the fields for standby and multi-site operations.
   ///
   /// @deprecated Use [StoreTaskSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -181,7 +181,8 @@ public record StoreTaskSpec(
     return on(cluster).promote(StoreTaskSpecPromoteBuilder.builder().force(force).build()).build();
   }
 
-  /// Fences one of two primaries.
+  /// Creates a task that fences a cluster (makes it reject writes) when both clusters of a
+  /// primary-standby pair act as the primary.
   public static StoreTaskSpec fence(String cluster, String clusterId) {
     return on(cluster).fence(new Fence(clusterId)).build();
   }
@@ -311,7 +312,7 @@ public record StoreTaskSpec(
           @Nullable Boolean unfence)
       implements StoreTaskSpecPromoteBuilder.With {
 
-    /// A promotion without further consent.
+    /// Creates a request without `unfence` and `acceptDifferences`.
     ///
     /// @deprecated Use [StoreTaskSpecPromoteBuilder].
     @Deprecated(since = "0.4.0")
@@ -326,7 +327,7 @@ public record StoreTaskSpec(
     }
   }
 
-  /// Fences one of two primaries.
+  /// Makes a cluster reject writes when both clusters of a primary-standby pair act as the primary.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -19,7 +19,8 @@ public final class BootstrapSpecFingerprints {
     List<@Nullable Object> fields =
         new ArrayList<@Nullable Object>(
             Arrays.asList(spec.version(), spec.image(), spec.pod(), spec.storage()));
-    // Added only if TLS is set, so that fingerprints from operators without TLS support stay valid.
+    // Include the TLS setting only if spec.tls is set, so that fingerprints written by operators
+    // without TLS support stay valid.
     Optional.ofNullable(spec.tls()).map(TlsSpec::plaintextAllowed).ifPresent(fields::add);
     fields.addAll(StoreFlags.fromSpec(spec));
     return Fingerprint.of(fields);

@@ -37,7 +37,8 @@ public final class Encryption {
       return requested;
     }
     if (!view.hasFormed()) {
-      // The initial members' peer URLs are fixed until bootstrap completes.
+      // The initial members' peer URLs cannot change until bootstrap completes, so accept both
+      // transports if their scheme differs from the spec.
       return initialMembersUseTls(view) == requested.acceptsTls() ? requested : Transport.BOTH;
     }
     if (requested.acceptsTls() && !view.secrets().keySet().containsAll(view.names().secrets())) {
@@ -51,7 +52,8 @@ public final class Encryption {
         .map(
             list -> allPeerUrlsMatch(list, requested == Transport.TLS) ? requested : Transport.BOTH)
         .or(() -> templateTransport(view))
-        // Members that accepted plaintext may have either http or https peer URLs.
+        // If the members last accepted plaintext, keep accepting both transports, because their
+        // peer URLs may be either http or https.
         .orElseGet(() ->
             requested == Transport.TLS
                     && recordedTransport(view).filter(Transport::acceptsPlaintext).isPresent()

@@ -23,8 +23,8 @@ public final class MemoryUpdate {
   /// A learner needs at least this share of the leader's log to count as caught up.
   private static final double CAUGHT_UP_SHARE = 0.9;
 
-  /// The maximum lag of a caught-up learner. On a long log, the share alone would allow a large
-  /// lag.
+  /// The most entries that a learner may lag and still count as caught up. On a long Raft log,
+  /// [#CAUGHT_UP_SHARE] alone would allow a large lag.
   private static final long CAUGHT_UP_ENTRIES_MAX = 1000;
 
   private MemoryUpdate() {}
@@ -90,7 +90,7 @@ public final class MemoryUpdate {
     return both;
   }
 
-  /// The learner that is caught up in this view, regardless of for how long.
+  /// The learner that is currently caught up with the leader, even if it has only just caught up.
   public static Optional<MemberId> caughtUpLearner(ClusterView view) {
     return view.confirmedLeader()
         .map(leader -> leader.report().raft())

@@ -14,8 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The `minAvailable` of one site's PodDisruptionBudget. Kubernetes sees only this site's pods, so the budget allows no eviction except
-/// during the site's turn. With `spec.site.evictions: WhileHealthy`, it is also open between turns.
+/// Computes the `minAvailable` of one site's PodDisruptionBudget (PDB).
+///
+/// Kubernetes sees only this site's pods. The PDB therefore allows an eviction only while this site
+/// holds the turn, a lock that lets one site at a time stop a voter. With `spec.site.evictions:
+/// WhileHealthy`, it also allows one while no site holds the turn.
 public final class SiteBudget {
   private SiteBudget() {}
 
@@ -29,13 +32,14 @@ public final class SiteBudget {
         .orElseGet(() -> minAvailableWhileClosed(view));
   }
 
-  /// Whether Kubernetes enforces [#minAvailable].
+  /// Whether the PDB that Kubernetes enforces already has the desired [#minAvailable].
   public static boolean isInForce(ClusterView view) {
     return view.sites().minAvailable().equals(Optional.of(minAvailable(view)));
   }
 
-  /// Whether the site must have no PDB. Gatekeeper rejects a StatefulSet with no replicas under any
-  /// `minAvailable`, which would keep the site from joining or leaving.
+  /// Whether to omit the PDB because the site has no members. Gatekeeper rejects a StatefulSet with
+  /// zero replicas if a PDB with `minAvailable` covers it, which would keep the site from joining
+  /// or leaving.
   public static boolean isOmitted(ClusterView view) {
     return opensBetweenTurns(view)
         && Sites.localMembers(view).isEmpty()
@@ -74,7 +78,8 @@ public final class SiteBudget {
     long here =
         local.values().stream().map(MemberReport.Listed::memberId).filter(voters::contains).count();
     long healthyElsewhere = health.healthyNonLocalCount(view);
-    // Kubernetes counts a leaving or disconnected member until its readiness probe fails.
+    // Add one for each ready pod that is not a healthy voter. Kubernetes counts a leaving or
+    // disconnected member as available until its readiness probe fails.
     long miscounted =
         view.pods().keySet().stream()
             .filter(view::isReady)

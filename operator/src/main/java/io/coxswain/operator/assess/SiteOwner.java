@@ -49,8 +49,8 @@ public final class SiteOwner {
         .map(Coordination::getSettings);
   }
 
-  /// Returns a copy of the sites' shared record with the owner settings taken from this site's
-  /// spec.
+  /// Returns a copy of the record that all sites share, with its cluster-wide settings taken from
+  /// this site's spec.
   public static SiteRecord withLocalSettings(ClusterView view, SiteRecord record) {
     return record.with(
         record.content().getSettings().toBuilder()

@@ -21,7 +21,8 @@ public final class Sites {
     return view.site().map(SiteSpec::name).orElse("");
   }
 
-  /// The sites' record, if a quorum has just confirmed it.
+  /// The record that all sites share in the store; empty unless a quorum has just confirmed that it
+  /// is current.
   public static Optional<SiteRecord> confirmedRecord(ClusterView view) {
     return view.confirmedLeader().flatMap(_ -> view.sites().record());
   }

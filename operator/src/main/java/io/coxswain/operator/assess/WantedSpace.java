@@ -53,8 +53,8 @@ public final class WantedSpace {
   }
 
   /// The quota in a member's flags, which applies from the member's start until the operator sets
-  /// the exact quota. It allows for the volume size in the spec, because the pod template stays in
-  /// use after the volumes have expanded.
+  /// the exact quota. It is at least the quota for `spec.storage.size`, even if the volumes are
+  /// still smaller, because the pod template stays in use after they have expanded.
   public static long startQuotaBytes(ClusterView view) {
     return Math.max(quotaBytes(view), quotaBytes(view, volumeBytes(view)));
   }

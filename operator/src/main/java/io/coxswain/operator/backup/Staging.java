@@ -69,7 +69,8 @@ public final class Staging {
         || (!pod.hasSucceeded() && !pod.pod().running() && pod.pod().restarts() >= RESTARTS_MAX);
   }
 
-  /// Whether the pod has exceeded the start timeout that applies while the members serve.
+  /// Whether the restore pod has failed to start within its timeout. The timeout applies only while
+  /// the members still serve clients.
   public static boolean cannotStart(AuxiliaryPodView pod) {
     return !pod.hasEnded()
         && !pod.pod().running()
@@ -83,8 +84,9 @@ public final class Staging {
     return node.isPresent() && pod.pod().node().isPresent() && !node.equals(pod.pod().node());
   }
 
-  /// The IP address of the backup agent, if it has the storage's PVC mounted on another node than the first member's. The restore then reads the
-  /// backups through it.
+  /// The IP address of the backup agent, if the restore pod must read the backups through it. That
+  /// is the case when the agent has the backup PVC mounted on a different node from the first
+  /// member.
   public static Optional<String> relayAddress(ClusterView view, BackupStorageSpec storage) {
     BackupSpec own = view.spec().backup();
     if (own == null

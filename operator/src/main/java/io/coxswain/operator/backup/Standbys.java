@@ -13,7 +13,8 @@ import java.util.Optional;
 /// Derives the state of a cluster in a primary-standby pair. Its role is replicated state in the
 /// store, and is never derived from the spec.
 public final class Standbys {
-  /// The feature level of the first release whose replicator checks the other cluster.
+  /// The first feature level at which the replicator checks the other cluster of the
+  /// primary-standby pair.
   private static final int CHECKED_LEVEL = 3;
 
   private Standbys() {}
@@ -56,7 +57,8 @@ public final class Standbys {
     return role(view).equals(Optional.of(Role.FENCED));
   }
 
-  /// Whether the replicator checks the other cluster, which that of release 0.3 does not.
+  /// Whether the replicator is new enough to check the other cluster of the primary-standby pair.
+  /// The replicator of release 0.3 does not run that check.
   public static boolean checksRemote(ClusterView view) {
     boolean older =
         Optional.ofNullable(view.status().version())
@@ -70,8 +72,9 @@ public final class Standbys {
     return !older || report(view).filter(ReplicatorReport::hasTakeover).isPresent();
   }
 
-  /// Whether the other cluster of the pair, if there is one, is known to support a feature level.
-  /// A cluster at level 1 does not wait, because no standby can be seeded from it.
+  /// Whether the other cluster of the primary-standby pair, if there is one, is known to support a
+  /// feature level. Always true while this cluster is at level 1, because no standby can be seeded
+  /// from such a cluster.
   public static boolean remoteSupports(ClusterView view, int level) {
     return view.spec().standby() == null
         || level < CHECKED_LEVEL

@@ -133,7 +133,8 @@ public final class Certificates {
   private record MemberCertificate(
       SecretView presented, String issuers, Map<String, String> entries) {}
 
-  /// Returns empty if the configured source has never provided a usable certificate.
+  /// The members' server or peer certificate. Empty if the configured source has never provided a
+  /// usable one.
   private Optional<MemberCertificate> memberCertificate(Plane plane) {
     String secret = plane.mountedSecret(view.names());
     if (plane.source(view.spec()).isPresent()) {

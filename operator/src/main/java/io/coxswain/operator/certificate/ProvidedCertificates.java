@@ -56,7 +56,8 @@ public final class ProvidedCertificates {
                                 secret, CertificateProfile.of(view, plane), view.now()))));
   }
 
-  /// The source Secret for this plane, or empty if none is configured or it is unusable.
+  /// The Secret that provides the server or peer certificate; empty if none is configured or it is
+  /// unusable.
   static Optional<SecretView> usableSecret(ClusterView view, Plane plane) {
     return plane
         .sourceSecret(view.names(), view.spec())

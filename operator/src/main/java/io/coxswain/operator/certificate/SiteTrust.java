@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Trust between sites. Each site keeps its own CAs, publishes their certificates in the store, and adds those of the others to `ca.crt`.
 public final class SiteTrust {
-  /// The entry of a Secret with this site's part of `ca.crt`.
+  /// The Secret key that holds only this site's CAs, whereas `ca.crt` holds those of all sites.
   private static final String LOCAL_CA_ENTRY = "site-ca.crt";
 
   private SiteTrust() {}
@@ -68,7 +68,8 @@ public final class SiteTrust {
             .flatMap(record -> record.sitesOtherThan(Sites.name(view)))
             .map(site -> remoteBundle(view.names(), name, site))
             .toList();
-    // Parsing is the largest cost of a reconcile, and the CAs rarely change.
+    // Skip parsing if the bundle's text is unchanged. Parsing certificates is the largest cost of a
+    // reconcile, and the CAs rarely change.
     String joined = content.entry(SecretView.TRUSTED) + String.join("", bundles);
     SecretView present = view.secrets().get(name);
     if (present != null && present.entry(SecretView.TRUSTED).equals(joined)) {
@@ -78,7 +79,8 @@ public final class SiteTrust {
         bundles.stream()
             .flatMap(pem -> new SecretView(Map.of(SecretView.TRUSTED, pem)).trustedCas().stream())
             .toList();
-    // A record that no quorum has confirmed may be outdated, so it can only add trust.
+    // Remove other sites' CAs only if a quorum has confirmed the shared site record. An unconfirmed
+    // record may be outdated, so it can only add CAs.
     List<X509Certificate> others =
         Sites.confirmedRecord(view).isPresent()
             ? published

@@ -40,9 +40,11 @@ final class AuxiliaryPodAdmission {
     return wanted.edit().editSpec().withTemplate(sized).endSpec().build();
   }
 
-  /// Whether a dry run admits the candidate template. If the dry run is inconclusive, only the
-  /// backup agent's current storage request counts as admitted, because the agent's running pod may
-  /// itself be exhausting a ResourceQuota.
+  /// Whether a dry run admits the candidate template.
+  ///
+  /// The dry run can be inconclusive, because the backup agent's running pod may itself exhaust a
+  /// ResourceQuota. The candidate then counts as admitted only if it requests the same ephemeral
+  /// storage as the current template.
   private boolean isAdmitted(Deployment wanted, PodTemplateSpec candidate) {
     try {
       client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();
@@ -109,7 +111,8 @@ final class AuxiliaryPodAdmission {
     Pod pod = pod(object, template);
     try {
       Pod admitted = client.resource(pod).dryRun().create();
-      // A mutating policy makes the root read-only instead of rejecting the pod.
+      // A mutating policy may make the root file system read-only instead of rejecting the pod.
+      // Treat that change as a rejection.
       return ScratchVolumes.usesWritableLayer(admitted.getSpec())
               == ScratchVolumes.usesWritableLayer(pod.getSpec())
           ? Verdict.ADMITTED

@@ -20,9 +20,9 @@ final class Freshness {
   /// the watch of PVCs is optional.
   private static final Duration IDLE_TTL = Duration.ofMinutes(20);
 
-  /// A cluster that is waiting for its members is reconciled every second, and a live read takes a
-  /// dozen API requests. Without caching, a thousand clusters starting together would starve the
-  /// rest.
+  /// The cache TTL of a cluster that is waiting for its members. Such a cluster is reconciled every
+  /// second, and a live read takes a dozen API requests. Without caching, a thousand clusters
+  /// starting together would starve the rest.
   private static final Duration WAITING_TTL = Duration.ofSeconds(10);
 
   /// The cache TTL of an idle cluster with external certificates. It is short because they can be
@@ -42,8 +42,9 @@ final class Freshness {
     return decision instanceof Decision.Converged && isReady(status) ? idleTtl : WAITING_TTL;
   }
 
-  /// Whether no unwatched change is expected. Such changes are Events that explain a missing pod,
-  /// PVC updates, and the deletion of a NetworkPolicy, which must be recreated promptly.
+  /// Whether the cluster's objects are unlikely to change without a watch event. The watches can
+  /// miss Events that explain a missing pod, PVC updates, and the deletion of a NetworkPolicy,
+  /// which must be recreated promptly.
   private static boolean isSettled(ClusterView view) {
     return !view.spec().wantedNetworkPolicy().wanted()
         && areAuxiliaryPodsSettled(view)

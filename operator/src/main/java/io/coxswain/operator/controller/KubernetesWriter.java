@@ -69,8 +69,9 @@ final class KubernetesWriter implements ClusterWriter {
           .withForce(true)
           .build();
 
-  /// Adoption uses its own field manager, because an apply removes the fields that its manager set
-  /// earlier and omits. This manager only ever sets ownership.
+  /// The patch options for adopting an object. Adoption has its own field manager, which only sets
+  /// ownership. With the usual manager, server-side apply would remove all of that manager's fields
+  /// that the patch omits.
   private static final PatchContext ADOPT =
       new PatchContext.Builder()
           .withPatchType(PatchType.SERVER_SIDE_APPLY)

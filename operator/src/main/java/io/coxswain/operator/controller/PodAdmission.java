@@ -49,7 +49,8 @@ final class PodAdmission {
       client.resource(nextPod(names, set, pod)).dryRun().create();
       return Optional.empty();
     } catch (KubernetesClientException failure) {
-      // The usual result is 409, because the name is checked after admission.
+      // An admitted pod usually fails with HTTP 409, because the running pod has the same name. The
+      // API server checks the name only after admission.
       return isDefiniteRejection(failure)
           ? Optional.of(ApiErrors.describe(failure))
           : Optional.empty();

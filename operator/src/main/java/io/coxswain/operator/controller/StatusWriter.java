@@ -31,7 +31,8 @@ final class StatusWriter {
   Optional<UntypedStoreCluster> write(ClusterView view, StoreClusterStatus status) {
     StatusRateLimiter limiter =
         limiters.computeIfAbsent(view.names(), _ -> new StatusRateLimiter());
-    // A field that an outdated CRD drops would otherwise be a change at every reconcile.
+    // Compare the status without the fields that an outdated CRD drops. Otherwise they would look
+    // like a change in every reconcile.
     StoreClusterStatus stored = kubernetes.asStored(view.names(), status);
     boolean shouldWrite =
         limiter.tryAcquire(StatusChange.between(view.status(), stored), view.upMillis());

@@ -39,8 +39,8 @@ final class StepRunner {
     this.store = store;
   }
 
-  /// Lets unready members close their client connections. This is not a step, because it changes no
-  /// state and must not wait behind one.
+  /// Lets unready members close their client connections. This is not a [Step], because it changes
+  /// no state and must not be delayed by other steps.
   void drainClients(ClusterView view) {
     ClientDrain.podsToDrain(view)
         .forEach(pod -> view.access().endpoint(pod).ifPresent(adminClient(view)::drainClients));

@@ -55,8 +55,8 @@ import org.slf4j.LoggerFactory;
     initialInterval = 500,
     intervalMultiplier = 2,
     maxInterval = 30_000)
-// A reconcile over the limit waits for the end of the period, so a long period would stall a
-// restore or a failover.
+// Keep the rate limit's period short. A reconcile over the limit waits until the period ends, which
+// would stall a restore or a failover.
 @RateLimited(maxReconciliations = 8, within = 1)
 final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
   static final String NAME = "storecluster";

@@ -48,7 +48,8 @@ final class StoreTaskWatch implements AutoCloseable {
   private final LongSupplier upMillis;
   private final List<RequestFeed<?, ?>> feeds = new CopyOnWriteArrayList<>();
 
-  /// Discards the informer events that arrive after [#close].
+  /// Runs the checks on one thread. Its discard policy drops informer events that arrive after
+  /// [#close].
   private final ScheduledExecutorService scheduler =
       new ScheduledThreadPoolExecutor(
           1,

@@ -48,7 +48,8 @@ public final class Refusals {
     return !remainingBackoff(view, step).isZero();
   }
 
-  /// Returns `act`, or a wait if its step is backing off.
+  /// Returns the given decision, or a [Decision.Wait] if its step was refused too recently to be
+  /// retried.
   public static Decision unlessBackingOff(ClusterView view, Decision.Act act) {
     Duration backoff = remainingBackoff(view, act.step());
     return backoff.isZero()

@@ -46,7 +46,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
   public boolean blocks(Situation situation, Step step) {
     return errors.keySet().stream()
         .filter(object -> !situation.view().names().isOptional(object))
-        // Members keep running with their current certificates.
+        // A rejected cert-manager Certificate blocks no step, because the members keep running with
+        // their current certificates.
         .filter(object -> !object.kind().equals(CertificateSources.CERTIFICATE_KIND))
         .anyMatch(object -> dependsOn(situation, step, object.kind()));
   }
@@ -59,8 +60,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
           !kind.equals("PodDisruptionBudget");
       // The replacement pod needs these objects to start.
       case Step.EvictPod _, Step.DeletePod _ -> !UNUSED_BY_PODS.contains(kind);
-      // Adding a member is never urgent, so it waits for all objects except PVCs, where the refused
-      // write only records ownership.
+      // Adding a member is never urgent, so any rejected object blocks it. PVCs are the exception,
+      // because the operator's write to them only records ownership.
       case Step.AddLearner _ -> !kind.equals("PersistentVolumeClaim");
       case Step.BeginOperation(OperationStatus operation) ->
           !kind.equals("PersistentVolumeClaim")

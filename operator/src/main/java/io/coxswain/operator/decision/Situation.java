@@ -60,7 +60,7 @@ public record Situation(
     return members.values().stream().anyMatch(member -> member.memberId().equals(id));
   }
 
-  /// The pod of a listed member, in any site; its ID if that is unknown.
+  /// The name of a member's pod, in any site. Falls back to the member ID if the pod is unknown.
   public String podOf(MemberId id) {
     return members.entrySet().stream()
         .filter(entry -> entry.getValue().memberId().equals(id))

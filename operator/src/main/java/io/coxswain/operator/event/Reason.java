@@ -178,7 +178,7 @@ public enum Reason {
     this.diagnosed = false;
   }
 
-  /// A finding that has a section in `docs/diagnosis.md`.
+  /// Creates a reason for a diagnosis finding that has a section in `docs/diagnosis.md`.
   Reason() {
     this.scope = ReasonScope.FINDING;
     this.diagnosed = true;

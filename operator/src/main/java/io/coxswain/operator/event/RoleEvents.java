@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 public final class RoleEvents {
   private RoleEvents() {}
 
-  /// Call this once the new status is written.
+  /// Emits an Event if the role differs between the two statuses. Call it after the new status is
+  /// written.
   public static void emit(
       EventWriter events,
       EventWriter.Subject subject,

@@ -10,7 +10,7 @@ public final class BoundedValues implements ValueMasker {
   /// The maximum length of a string, which is enough for a stack trace with its causes.
   static final int CHARS_MAX = 16_384;
 
-  /// Returns null for a value that stays as it is.
+  /// Returns the truncated string, or null to leave the value unchanged.
   @Override
   public @Nullable Object mask(JsonStreamContext context, Object value) {
     return value instanceof String text && text.length() > CHARS_MAX

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import java.util.Locale;
 
-/// The level as the store and etcd spell it in JSON.
+/// Writes the log level in lower case, as in the JSON logs of the store and etcd.
 public final class LowerCaseLevel extends ClassicConverter {
   @Override
   public String convert(ILoggingEvent event) {

@@ -27,7 +27,8 @@ final class AuxiliaryPodViews {
   static AuxiliaryPodView of(
       AuxiliaryPod kind, Pod pod, Instant now, Supplier<Optional<String>> failedMount) {
     PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
-    // A sidecar keeps the pod Running after the restore has exited.
+    // Detect success from the restore container's exit code, because a sidecar keeps the pod
+    // Running after that container has exited.
     Optional<ContainerStateTerminated> success =
         OwnContainer.status(pod)
             .filter(_ -> kind == AuxiliaryPod.RESTORE)

@@ -117,8 +117,8 @@ public final class KubernetesObserver extends Observer {
     return buildView(names, read(names, cluster), ClusterMemory.EMPTY);
   }
 
-  /// Checks the raw spec, because the running members must stay reachable even if the spec is
-  /// invalid.
+  /// Whether `spec.tls` is set. This reads the raw JSON, because the operator must reach the
+  /// running members even if the spec is invalid.
   private static boolean wantsTls(UntypedStoreCluster cluster) {
     return cluster.getSpec() != null && cluster.getSpec().hasNonNull("tls");
   }

@@ -186,7 +186,8 @@ final class KubernetesReader {
     }
     others.addAll(readAsync(auxiliaryObjectReads(names, cluster), unreadable));
     List<HasMetadata> readOthers = awaitExisting(others);
-    // Read these after the Certificates, so that the Secret of a ready Certificate is seen.
+    // Read the source Secrets after the cert-manager Certificates, so that a ready Certificate's
+    // Secret does not appear to be missing.
     List<HasMetadata> sources =
         awaitExisting(
             readAsync(

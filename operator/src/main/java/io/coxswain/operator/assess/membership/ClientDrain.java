@@ -9,8 +9,9 @@ import java.util.List;
 public final class ClientDrain {
   private ClientDrain() {}
 
-  /// The unready pods whose members respond, provided that there is a confirmed leader and a ready
-  /// pod for clients to move to. Such a member closes its connections only if it is sick.
+  /// The unready pods whose members respond to the operator. The list is empty unless there is a
+  /// confirmed leader and a ready pod for clients to move to. A listed member closes its client
+  /// connections only if it considers itself unhealthy.
   public static List<PodView> podsToDrain(ClusterView view) {
     if (view.spec().changesStopped()
         || view.confirmedLeader().isEmpty()

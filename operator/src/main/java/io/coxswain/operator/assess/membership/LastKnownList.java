@@ -21,13 +21,15 @@ public final class LastKnownList {
             .filter(member -> member.memberId() != null)
             .map(MemberStatus::name)
             .toList();
-    // Skip the PVCs if the status lists the sites' members: this site may really have none.
+    // Do not fall back to the PVCs if the status lists the members of all sites. An empty list can
+    // then be correct, because a site may have no members.
     return listed.isEmpty() && SiteUrls.recordedMembers(view).isEmpty()
         ? fromVolumes(view)
         : listed;
   }
 
-  /// Whether a pod has a member, by the current member list if there is one.
+  /// Whether the pod is in the current member list, or in the last known list if the current one is
+  /// unavailable.
   public static boolean hasMember(ClusterView view, String pod) {
     return view.membership().isPresent()
         ? view.membersByPod().containsKey(pod)

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 public final class SickMembers {
   private SickMembers() {}
 
-  /// The followers that say that they are sick, to the operator or to another member.
+  /// The followers that report themselves as unhealthy, either to the operator or to another
+  /// member.
   static Set<MemberId> sickFollowers(ClusterView view) {
     Set<String> names =
         findings(view).stream()

@@ -11,17 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks the peer URL of a site's learner before its promotion.
+/// Checks that a learner is reachable at its peer URL before it is promoted in a multi-site
+/// cluster.
 ///
-/// Catching up does not prove the URL, because members fall back to the address from which a peer
-/// has connected. So the operator calls the URL itself, and the voters' links show that the other
-/// sites can connect.
+/// A learner can catch up even with a wrong URL, because members fall back to the address from
+/// which a peer has connected. So the operator calls the URL itself, and checks the voters'
+/// connections to see that the other sites can reach the learner.
 public final class UnreachableLearner {
   private UnreachableLearner() {}
 
   /// Why this site's learner must not vote although it has caught up; empty if there is no such learner.
   public static Optional<String> describe(ClusterView view) {
-    // An unregistered site has in-cluster URLs, and no peer URL is called during a quorum recovery.
+    // Skip the check in two cases: an unregistered site still has in-cluster URLs, and the operator
+    // calls no peer URLs during a quorum recovery.
     if (!Sites.isRegistered(view) || view.status().openRecovery().isPresent()) {
       return Optional.empty();
     }

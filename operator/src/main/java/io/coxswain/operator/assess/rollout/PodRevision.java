@@ -28,7 +28,8 @@ public final class PodRevision {
                 image.map(ImageSpec::pullSecrets).orElse(null),
                 view.spec().pod(),
                 view.annotations().restart().orElse(null)));
-    // Added only with TLS, so that revisions from operators without TLS support stay valid.
+    // Include the transport only if it uses TLS, so that revisions written by operators without TLS
+    // support stay valid.
     Optional.of(Encryption.nextPodTransport(view))
         .filter(Transport::acceptsTls)
         .ifPresent(settings::add);

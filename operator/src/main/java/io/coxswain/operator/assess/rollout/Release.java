@@ -18,7 +18,8 @@ public record Release(int major, int minor) implements Comparable<Release> {
   private static final Map<Integer, Release> OLDEST_BY_LEVEL =
       Map.of(1, new Release(0, 2), 2, new Release(0, 3), 3, new Release(0, 4));
 
-  /// The furthest direct upgrade of the releases that may skip minor releases.
+  /// Maps each release that may skip minor releases to the newest release that it can upgrade to
+  /// directly.
   private static final Map<Release, Release> SKIPS =
       Map.of(new Release(0, 1), new Release(0, 4), new Release(0, 2), new Release(0, 4));
 
@@ -43,7 +44,7 @@ public record Release(int major, int minor) implements Comparable<Release> {
             entry.getKey() > 1 && entry.getKey() <= featureLevel && isBefore(entry.getValue()));
   }
 
-  /// Whether one rolling update can span the distance to a later release.
+  /// Whether this release can be upgraded directly to `later`, in one rolling update.
   boolean canUpgradeTo(Release later) {
     return !furthestMinor().isBefore(later) || later.equals(new Release(major + 1, 0));
   }
@@ -53,7 +54,7 @@ public record Release(int major, int minor) implements Comparable<Release> {
     return isBefore(other) ? canUpgradeTo(other) : other.canUpgradeTo(this);
   }
 
-  /// The last release of the same major version that one rolling update reaches.
+  /// The newest release of the same major version that this release can upgrade to directly.
   Release furthestMinor() {
     return SKIPS.getOrDefault(this, new Release(major, minor + 1));
   }

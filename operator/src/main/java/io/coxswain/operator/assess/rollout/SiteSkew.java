@@ -5,7 +5,7 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Keeps the members of all sites within one rolling update of each other. Only members that
+/// Limits the version skew between sites to what one rolling update can upgrade. Only members that
 /// respond are compared; updates and joins wait for unhealthy voters anyway.
 public final class SiteSkew {
   private SiteSkew() {}
@@ -25,7 +25,8 @@ public final class SiteSkew {
     return movesAway && !target.canRunWith(other);
   }
 
-  /// Why a site that has never run a member must not add one.
+  /// Why a new site must not add its first member: its version is too far from another site's.
+  /// Empty if it may join.
   public static Optional<String> joinRefusal(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .filter(version -> version.current() == null)
@@ -37,7 +38,8 @@ public final class SiteSkew {
                         .formatted(version, remote)));
   }
 
-  /// Describes a skew between running members, which an image digest can hide from the other checks.
+  /// Describes an unsupported version skew between running members, if there is one. The checks
+  /// before an update or join can miss it, because an image digest does not show the version.
   public static Optional<String> describe(ClusterView view) {
     return view.membersByPod().keySet().stream()
         .flatMap(pod -> view.report(pod).stream())

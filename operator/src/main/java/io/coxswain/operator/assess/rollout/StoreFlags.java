@@ -41,7 +41,7 @@ public final class StoreFlags {
   public static List<String> of(ClusterView view) {
     List<String> flags = new ArrayList<>(fromSpec(view.spec()));
     if (imageRelease(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
-      flags.remove(NO_REDIRECT); // The member would exit on an unknown flag.
+      flags.remove(NO_REDIRECT); // Older releases exit on this unknown flag.
     }
     flags.addAll(siteFlags(view));
     if (checksCorruptionByDefault(view)

@@ -38,7 +38,8 @@ public final class VersionGuard {
     if (unsupported.isPresent()) {
       return unsupported.map(this::featureLevelRefusal);
     }
-    // An image that was accepted stays accepted, unless the level is raised during its rollout.
+    // Skip the remaining checks for an image that the status already records as the target. Only
+    // the feature level check above can still reject it, if the level rises during the rollout.
     if (WantedVersion.haveSameTargetAndImage(wanted, view.status().version())) {
       return Optional.empty();
     }

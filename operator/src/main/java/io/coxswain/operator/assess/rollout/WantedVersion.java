@@ -62,7 +62,8 @@ public final class WantedVersion {
     return present != null && !of(view.spec(), present).image().equals(present.image());
   }
 
-  /// The version in the image: its tag if that is a version. For a digest or another tag, the operator has to trust the target version.
+  /// Returns the image's tag if the tag is a version number. For a digest or any other tag, returns
+  /// the target version, which the operator cannot verify.
   public static String imageVersion(VersionStatus version) {
     Matcher image = REPOSITORY_AND_TAG.matcher(version.image());
     return image.matches() && Release.parse(image.group(2)).isPresent()

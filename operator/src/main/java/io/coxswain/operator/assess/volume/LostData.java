@@ -43,9 +43,10 @@ public final class LostData {
         .isPresent();
   }
 
-  /// Whether a member has reported an empty volume, but too few times for [#isVolumeEmpty], or is
-  /// running again. A quorum recovery deletes running pods, which erases their restart count and
-  /// termination message.
+  /// Whether a member has reported an empty volume, but the report is unconfirmed: the pod has
+  /// restarted too few times for [#isVolumeEmpty], or is running again. This matters to a quorum
+  /// recovery, which deletes running pods and so erases their restart count and termination
+  /// message.
   public static boolean isVolumeEmptyUnconfirmed(PodView pod) {
     return (pod.restarts() < ATTEMPTS_MIN || pod.running()) && reportsEmptyVolume(pod);
   }

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 /// member's data.
 public final class TerminatingVolumes {
   /// How long after a PVC's deletion the operator expects its pod to be deleted too. Users discard
-  /// a volume with these two commands, and the operator must not add a member between them.
+  /// a volume by deleting the PVC and then the pod, and the operator must not add a member in
+  /// between.
   private static final Duration POD_MAY_FOLLOW = Duration.ofSeconds(15);
 
   private TerminatingVolumes() {}
@@ -79,7 +80,8 @@ public final class TerminatingVolumes {
         .formatted(view.names().volume(pod), pod);
   }
 
-  /// Ignores the PVC's labels, because it holds a member's data whoever owns it.
+  /// Whether a PVC is being deleted while a member's pod uses it. The PVC's labels are ignored,
+  /// because it holds the member's data regardless of its owner.
   private static boolean isTerminatingMemberVolume(ClusterView view, VolumeView volume) {
     return volume.deleting()
         && volume.bound()
