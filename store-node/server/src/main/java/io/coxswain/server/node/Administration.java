@@ -63,7 +63,7 @@ final class Administration {
   /// Creates the services that are served in addition to etcd's.
   ///
   /// @param bootId a random ID of this process run
-  /// @param peerPort is opened here, to serve part of the admin service on the peer port
+  /// @param peerPort serves part of the admin service on the peer port; this method starts it
   List<ServerServiceDefinition> services(NodeConfig config, long bootId, PeerAdmin peerPort) {
     ServerServiceDefinition admin = adminService(config.name(), bootId);
     RequestLimits limits =

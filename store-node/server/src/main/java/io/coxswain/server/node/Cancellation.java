@@ -5,7 +5,8 @@ import io.coxswain.server.base.fault.FaultCode;
 import io.coxswain.server.base.fault.StoreFault;
 import java.util.concurrent.CountDownLatch;
 
-/// Lets a restore clean up after SIGTERM or SIGINT: the process exits only once this is closed.
+/// Lets a restore clean up after SIGTERM or SIGINT. A shutdown hook delays the exit of the process
+/// until [#close()] is called.
 final class Cancellation implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread hook = new Thread(this::cancelAndAwaitCleanup, "cancel");
@@ -45,7 +46,7 @@ final class Cancellation implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      // The process is exiting already.
+      // The hook cannot be removed, because the process is already exiting.
     }
   }
 }

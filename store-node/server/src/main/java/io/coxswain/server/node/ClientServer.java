@@ -105,8 +105,8 @@ final class ClientServer {
                 .log("listening for HTTP only"));
   }
 
-  /// Ends the streams that require a leader, unless this member is stopping. A removed member has
-  /// no leader although the cluster does, so its clients should see a closed connection and fail
+  /// Ends the streams that require a leader. Does nothing while this member is stopping: if it was
+  /// removed, the cluster still has a leader, so clients should see a closed connection and fail
   /// over.
   void endStreamsThatRequireLeader() {
     if (!closing) {

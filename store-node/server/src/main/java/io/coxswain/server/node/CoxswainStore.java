@@ -110,8 +110,8 @@ public final class CoxswainStore {
               "the memory limit is too low for the heap and buffers, so this member can be"
                   + " OOM-killed under load");
     }
-    // Debug level only: linking the records' toString methods would be a quarter of the startup
-    // work.
+    // Log the configuration only at debug level. The first call of its records' toString methods is
+    // slow, and would be a quarter of the startup work.
     log.atDebug().addKeyValue("config", config).log("all settings");
     Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preloadClasses);
     AtomicBoolean stoppable = new AtomicBoolean();
@@ -135,8 +135,8 @@ public final class CoxswainStore {
     ServiceManager.notifyReady();
     member.bindProcessMetrics();
 
-    // This extra environment variable lets a StoreCluster disable the JIT warm-up. Its spec can set
-    // neither the warm-up flag nor that flag's environment variable.
+    // COXSWAIN_STORE_WARM_UP=off disables the JIT warm-up. The variable exists because a
+    // StoreCluster's spec cannot set the warm-up flag, either directly or through the environment.
     if (!"off".equals(System.getenv("COXSWAIN_STORE_WARM_UP"))) {
       warmUp.run();
     }
@@ -177,9 +177,11 @@ public final class CoxswainStore {
     Runtime.getRuntime().halt(0);
   }
 
-  /// Stops logging and prints a configuration error as the last output, because a pod's status
-  /// shows only the end. Other threads may already be logging when a flag is rejected. The lock
-  /// keeps [#logAndHalt] from halting the process before the message is printed.
+  /// Stops logging and then prints a configuration error.
+  ///
+  /// The error must come last, because a pod's status shows only the end of the output, and other
+  /// threads may already be logging. The method is synchronized so that [#logAndHalt] cannot halt
+  /// the process before the error is printed.
   private static synchronized void stopLoggingAndPrint(ConfigRefused refused) {
     var _ = LogSetup.stop();
     System.err.println(refused.getMessage());

@@ -26,8 +26,8 @@ final class DamageHandling {
     };
   }
 
-  /// Starts the damage monitor. It probes peers with a request for their features, because every
-  /// release supports that.
+  /// Starts the damage monitor. The monitor probes peers by querying their supported features,
+  /// because every release responds to that query.
   static void startMonitor(ProcessWorld world, MemberCore.Running core, PeerClient peers) {
     LeadershipRequests leadership = core.leadership();
     DamageMonitor.Context context =

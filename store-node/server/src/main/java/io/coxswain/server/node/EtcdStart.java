@@ -80,8 +80,8 @@ final class EtcdStart implements EtcdDirectory.Converter {
     }
   }
 
-  /// Checks the real paths for overlap. Flag validation compares only text, and so misses symlinks
-  /// and bind mounts.
+  /// Rejects a WAL directory that overlaps the data directory, by comparing their real paths. Flag
+  /// validation compares only text, and so misses symlinks and bind mounts.
   private void requireSeparateWalDir() throws IOException {
     if (walDir.isEmpty()) {
       return;

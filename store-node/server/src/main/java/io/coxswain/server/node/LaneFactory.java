@@ -134,7 +134,7 @@ final class LaneFactory {
         pacer);
   }
 
-  /// @param space is notified of the bytes written
+  /// @param space the disk space monitor, which is notified of the bytes written to the WAL
   LogWriter logWriter(WriteAheadLog log, DiskSpaceMonitor space) {
     return new LogWriter(
         log,

@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
 /// Logback discovers this class as its configurator and starts with defaults. The member's settings
 /// are applied once the flags have been parsed.
 public final class LogSetup extends ContextAwareBase implements Configurator {
-  /// Stands in for an unlimited age, because Logback enforces the total size cap only if a maximum
-  /// age is set.
+  /// The maximum age of rotated log files. It also applies when no age limit is configured, because
+  /// Logback enforces the total size cap only if a maximum age is set.
   private static final int DAYS_MAX = 3650;
 
   /// gRPC's logger, which is turned down because it would print a stack trace for every failed DNS
@@ -210,7 +210,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     policy.setMaxFileSize(new FileSize(rotation.fileBytes()));
     policy.setMaxHistory(rotation.days() == 0 ? DAYS_MAX : Math.min(rotation.days(), DAYS_MAX));
     if (rotation.backups() > 0) {
-      // Add slack, because each file exceeds the size limit by up to one line.
+      // Add half a file to the total size cap, because each file exceeds its size limit by up to
+      // one line.
       policy.setTotalSizeCap(
           new FileSize(rotation.backups() * rotation.fileBytes() + rotation.fileBytes() / 2));
     }

@@ -30,7 +30,7 @@ public record Mailboxes(
     Lanes.Unstarted<Tuner.Event> tuner,
     Lanes.Unstarted<RaftStatus> health,
     Lanes.Unstarted<ConsensusEvent> consensus) {
-  /// Large enough that a mailbox fills only if its lane is stuck.
+  /// The default mailbox limits. They are so large that a mailbox fills only if its lane is stuck.
   private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(1 << 16, 1 << 16, 512);
 
   private static final Lanes.Bounds SMALL_BOUNDS = new Lanes.Bounds(32, 4, 32);

@@ -107,7 +107,8 @@ public final class MemberCore {
       WriteAheadLog.Opened log,
       CoreDependencies outside)
       throws IOException {
-    // Read first, because the Raft core takes over the entries.
+    // Record the state of the recovered log now, before the Raft core takes ownership of its
+    // entries.
     RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
     ForwardingWatchFeed watchers = new ForwardingWatchFeed();
     RecoveredMember recovered =
@@ -173,8 +174,9 @@ public final class MemberCore {
     return running;
   }
 
-  /// Serves the last applied state after damage has stalled the applier. The member cannot catch
-  /// up, so clients must not wait for that. The flush lets it serve the same state after a restart.
+  /// Keeps serving the last applied state after state store damage has stalled the applier. The
+  /// member cannot catch up, so it is marked as caught up to release waiting clients. The state is
+  /// also flushed, so that a restart serves the same data.
   private static void serveLastState(Running running, Mailboxes lanes) {
     lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().appliedMetadata()));
     running.monitor().whenCaughtUp().complete(null);
@@ -196,9 +198,12 @@ public final class MemberCore {
         new ReadyHandler.ConsensusObservers(outside.meters(), leaders, environment.memory()));
   }
 
-  /// The timeouts of epoch 0, which apply until a leader has replicated epoch 1. The jitter is half
-  /// an election timeout where etcd uses a whole one. Less is enough because timers expire in rank
-  /// order, and one of two simultaneous candidates yields.
+  /// Returns the timeouts from this member's flags (timing epoch 0). They apply until a leader has
+  /// replicated timeouts for the whole cluster.
+  ///
+  /// The election jitter is half an election timeout, where etcd uses a whole one. That is enough
+  /// because the members' timers expire in rank order, and one of two simultaneous candidates
+  /// yields.
   public static Timing configuredTiming(NodeConfig.Timing timing) {
     long electionNanos = MILLISECONDS.toNanos(timing.electionMillis());
     return new Timing(

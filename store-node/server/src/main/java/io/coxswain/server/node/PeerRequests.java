@@ -64,8 +64,8 @@ public final class PeerRequests implements PeerHandler {
     level = () -> core.state().appliedMetadata().features().level();
   }
 
-  /// Sets the check for a damaged state. A damaged member rejects feature inspections, so that
-  /// peers do not count it as healthy.
+  /// Sets the check for a damaged state store. A damaged member rejects its peers' queries for its
+  /// supported features, so that they do not count it as healthy.
   void setDamageCheck(BooleanSupplier damaged) {
     this.damaged = damaged;
   }

@@ -119,7 +119,7 @@ record ProcessWorld(
     return MemoryPlan.of(limit >= heap ? limit : 2 * heap + direct, heap, direct);
   }
 
-  /// The limit that the launcher found, or 0 without a launcher.
+  /// Returns the memory limit that the launcher detected, or 0 if no launcher started the process.
   static long memoryLimitBytes() {
     return Long.getLong("coxswain.memory.mib", 0) << 20;
   }

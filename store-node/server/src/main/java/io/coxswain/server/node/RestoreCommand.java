@@ -123,7 +123,8 @@ public final class RestoreCommand {
         if (cancellation.isRequested()) {
           StagedRestore.discard(disk, config.stage());
         } else {
-          // Free the space, and leave the restore marked as unfinished.
+          // Delete the partly restored data to free disk space. The restore stays marked as
+          // unfinished.
           StagedRestore.prepare(disk, config.stage());
         }
         throw failed;

@@ -36,9 +36,8 @@ final class StagingSpace implements ObservedFile.Observer {
     return new ObservedFile(source, space);
   }
 
-  /// Returns a check that throws `RESTORE_REFUSED` once `disk` is low on space. It protects the
-  /// member from a restore's working files, which are in another directory but may share its file
-  /// system.
+  /// Returns a check that throws `RESTORE_REFUSED` once `disk` is low on space. A restore's working
+  /// files are in another directory, but may fill the same file system that the member uses.
   static Runnable spaceCheck(Disk disk) throws IOException {
     StagingSpace space = new StagingSpace(disk, "The backup");
     return () -> {

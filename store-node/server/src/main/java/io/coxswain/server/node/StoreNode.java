@@ -153,7 +153,7 @@ public final class StoreNode {
       ThreadLanes.UncaughtFailure fatal,
       Runnable removed)
       throws IOException, InterruptedException {
-    // Added before the ports, so that it is closed after them.
+    // Register the storage before the ports, so that the ports are closed first.
     Resources storage = world.resources().add(new Resources());
     PeerNetwork network = new PeerNetwork(given, world, world.peerTls(given.tls().peers()), fatal);
     Environment environment = world.environment();
@@ -225,7 +225,8 @@ public final class StoreNode {
     return new StoreNode(world, loops, core, clients.get(), peers);
   }
 
-  /// The state store is created last in a bootstrap, so a member that has one needs no discovery.
+  /// Runs cluster discovery if it is configured and the member has no state store. A bootstrap
+  /// creates the state store last, so a member that has one needs no discovery.
   private static NodeConfig discoverIfNeeded(NodeConfig config, Disk disk)
       throws IOException, InterruptedException {
     Optional<DiscoverySettings> discovery = config.bootstrap().discovery();
@@ -317,7 +318,7 @@ public final class StoreNode {
     return new Authentication(
         new PasswordHasher(
             task -> {
-              var _ = hashing.offer(task); // It fails only while the member stops.
+              var _ = hashing.offer(task); // The mailbox rejects a task only during shutdown.
             },
             secret,
             config.bcryptCost(),

@@ -2,7 +2,8 @@ package io.coxswain.server.limits.pacing;
 
 import io.coxswain.server.limits.memory.Holder;
 
-/// Meters each holder's work and decides when it must be deferred. Thread-safe and non-blocking.
+/// Measures the CPU time of each [Holder], such as a user or a connection, and decides when its
+/// work must be deferred. Thread-safe and non-blocking.
 public interface Pacing {
   /// How often deferred work checks [#mustWait] again. The interval is long enough for the work to
   /// accumulate into efficient batches.
@@ -14,13 +15,13 @@ public interface Pacing {
   /// Whether a tenant and another user are both active.
   boolean hasCompetingUsers();
 
-  /// Whether any holder is limited to an allowance.
+  /// Whether the CPU time of any user or connection is currently limited.
   boolean isPacing();
 
-  /// Whether the holder is paced and has used up its allowance.
+  /// Whether the holder must defer this kind of work, because it has used up its CPU allowance.
   boolean mustWait(Holder holder, Work work);
 
-  /// Charges an estimated CPU time.
+  /// Charges an estimated CPU time to the holder's allowance for this kind of work.
   void charge(Holder holder, Work work, long nanos);
 
   /// Runs a task at once, and charges the CPU time that it takes.

@@ -2,10 +2,10 @@ package io.coxswain.server.limits.pacing;
 
 /// The kinds of paced work. A user has an allowance for each, so a backlog of one kind does not block the others.
 public enum Work {
-  /// Reading requests from a connection, which includes rejecting them.
+  /// The work of reading requests from a connection, including requests that are then rejected.
   INPUT,
   WRITE,
-  /// The steps of large reads.
+  /// The work of executing large range reads, which run in steps.
   RANGE,
   WATCH,
   FAILED_LOGIN,

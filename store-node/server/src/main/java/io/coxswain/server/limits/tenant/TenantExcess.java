@@ -7,9 +7,9 @@ import java.util.function.ToLongFunction;
 
 /// A limit that a request would exceed.
 public record TenantExcess(Tenant tenant, TenantResource resource) {
-  /// The limit that one more lease of a user would exceed, if any.
+  /// Returns the tenant limit that granting the user one more lease would exceed, if any.
   ///
-  /// @param leases the number of leases that a tenant has
+  /// @param leases returns the number of leases that a tenant has
   public static List<TenantExcess> ofLease(
       Tenants tenants, String user, ToLongFunction<Tenant> leases) {
     return tenants

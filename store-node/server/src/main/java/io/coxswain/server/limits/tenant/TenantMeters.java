@@ -22,7 +22,8 @@ public final class TenantMeters {
 
   /// Counts a new watcher, unless an enforced limit forbids it.
   ///
-  /// @return true if it may be created; the caller must then call [#closeWatcher] exactly once
+  /// @return true if the watcher may be created; the caller must then call [#closeWatcher] exactly
+  ///     once
   public synchronized boolean tryOpenWatcher(Tenants tenants, String user) {
     Tenant tenant = tenants.ofUser(user).orElse(null);
     if (tenant != null && TenantResource.WATCHERS.exceedsLimit(tenant, watchersOf(tenant) + 1)) {

@@ -46,7 +46,7 @@ public final class Tenants {
     });
   }
 
-  /// @param tenants no two of them share a name, a user or a prefix
+  /// @param tenants the tenants, which must not share a name, a user or a prefix
   public static Tenants of(Collection<Tenant> tenants) {
     return new Tenants(tenants);
   }
@@ -85,9 +85,11 @@ public final class Tenants {
     return longest == null ? List.of() : longest.tenants();
   }
 
-  /// Returns the tenant whose weight schedules a request. That is the key's innermost tenant if it
-  /// has no users, and otherwise the caller's tenant. A caller therefore cannot use another user's
-  /// share by naming that tenant's keys.
+  /// Returns the tenant whose weight is used to schedule a request.
+  ///
+  /// The tenant with the longest prefix of the key is chosen only if that tenant has no users.
+  /// Otherwise the caller's own tenant is chosen, so that a caller cannot take another user's share
+  /// by accessing that user's keys.
   ///
   /// @param user empty without authentication
   /// @param firstKey empty if the request has no key
@@ -98,8 +100,9 @@ public final class Tenants {
         : ofUser(user);
   }
 
-  /// Finds the longest registered prefix of `key` by walking up the ancestors of its floor entry.
-  /// That suffices because every registered prefix of the key is also a prefix of that entry.
+  /// Finds the longest registered prefix of `key`. The search starts at the last prefix that sorts
+  /// at or before the key, and follows the parent links. Every registered prefix of the key is on
+  /// that path.
   private @Nullable Prefix longestPrefixOf(ByteString key) {
     Map.Entry<ByteString, Prefix> floor = prefixes.floorEntry(key);
     Prefix candidate = floor == null ? null : floor.getValue();

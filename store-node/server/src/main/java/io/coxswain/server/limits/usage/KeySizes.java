@@ -22,7 +22,7 @@ public final class KeySizes {
   private final Queue<KeysSize> largestKeys = new PriorityQueue<>(BY_BYTES);
   private final Queue<KeysSize> largestPrefixes = new PriorityQueue<>(BY_BYTES);
 
-  /// Prefixes that may get more keys, the longest first.
+  /// The running totals of the prefixes that later keys may still match, longest prefix first.
   private final Deque<KeysSize.Builder> open = new ArrayDeque<>();
 
   private long keys;

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Counts calls and watchers by client, method and key prefix. To bound memory, new rows omit the
-/// prefix beyond [#ROWS_WITH_PREFIX_MAX] rows, and also the client beyond [#ROWS_WITH_CLIENT_MAX].
-/// Thread-safe.
+/// Counts calls and watchers, with one row per client, method and key prefix. Thread-safe.
+///
+/// To bound memory, new rows omit the prefix once there are [#ROWS_WITH_PREFIX_MAX] rows. They also
+/// omit the client once there are [#ROWS_WITH_CLIENT_MAX] rows.
 public final class TrafficSample {
   static final int ROWS_WITH_PREFIX_MAX = 1500;
 

@@ -17,13 +17,13 @@ final class IdleGate {
   private static final long CPU_BUSY_NANOS_MAX = Duration.ofSeconds(8).toNanos();
   private static final long THROTTLED_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// The warm-up yields to clients above this rate. Probes and a light load stay below it, and
-  /// would take hours to warm up the member by themselves.
+  /// The client request rate above which the warm-up yields the CPU. Probes and light traffic do
+  /// not interrupt the warm-up, because they alone would take hours to warm up the JIT.
   private static final double REQUESTS_PER_SECOND_MAX = 60;
 
   private static final double IDLE_CORES_MIN = 0.15;
 
-  /// A scratch cluster is worth starting only on a host that has been mostly idle for a second.
+  /// The number of cores that must have been idle for a second before a scratch cluster starts.
   private static final double IDLE_CORES_TO_START = 0.5;
 
   /// The CPU pressure at which the warm-up pauses. It is below 0.5, above which the diagnosis
@@ -65,7 +65,7 @@ final class IdleGate {
     chargedCpuNanos = load.cpuNanos();
   }
 
-  /// Whether the time since the last call was idle enough to start a scratch cluster.
+  /// Whether the host has been idle enough since the last call to start a scratch cluster.
   boolean mayStart(long nowNanos) {
     Sample before = last;
     return currentVerdict(nowNanos) == Verdict.RUN
@@ -105,8 +105,8 @@ final class IdleGate {
         || now.atNanos - idleAtNanos > CPU_BUSY_NANOS_MAX) {
       return Verdict.STOP;
     }
-    // High pressure only pauses the warm-up. It decays over many seconds, and restarting the
-    // scratch cluster would cost more than waiting.
+    // High CPU pressure pauses the warm-up but does not stop it. The pressure takes many seconds to
+    // decay, and restarting the scratch cluster would cost more than waiting.
     return quiet && idle && load.cpuPressure() < PRESSURE_MAX ? Verdict.RUN : Verdict.PAUSE;
   }
 

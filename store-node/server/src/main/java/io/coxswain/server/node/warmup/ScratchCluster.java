@@ -88,7 +88,8 @@ public final class ScratchCluster implements Closeable {
         + (1 + ((bits >> 16) & 127));
   }
 
-  /// Starts one member at a time, to spread the CPU time. The last one bootstraps as a real member does.
+  /// Starts the members one at a time, to spread out the CPU load. Only the last member contacts
+  /// its peers to bootstrap, as a real member does.
   void start() throws IOException, InterruptedException {
     if (transport.clientTls || transport.peerTls) {
       tls.issueCertificates(host);

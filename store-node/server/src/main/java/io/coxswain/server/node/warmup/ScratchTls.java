@@ -51,7 +51,9 @@ final class ScratchTls {
     write(KEY, member.keyPem());
   }
 
-  /// @param prefix `--` or `--peer-`
+  /// Returns the TLS flags of a scratch member.
+  ///
+  /// @param prefix `--` for the client port, or `--peer-` for the peer port
   List<String> flags(String prefix) {
     return List.of(
         prefix + "cert-file=" + file(CERTIFICATE),

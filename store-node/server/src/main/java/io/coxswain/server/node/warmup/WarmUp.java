@@ -84,7 +84,7 @@ public final class WarmUp {
     try (ScratchDirectory _ = directory) {
       cancel();
     } catch (IOException _) {
-      // The next warm-up on this machine deletes them.
+      // The next warm-up on this machine deletes any leftover files.
     }
   }
 
@@ -146,7 +146,8 @@ public final class WarmUp {
     try (MutedThreads _ = new MutedThreads()) {
       for (ScratchCluster.Transport transport : plan.transports()) {
         int before = requests;
-        // The gate is consulted only so that the AOT cache holds its classes.
+        // Training ignores the IdleGate's verdict, and calls it only to get its classes into the
+        // AOT cache.
         IdleGate gate = new IdleGate(load, clock.nanoTime());
         Pace pace =
             createPace(now -> {
@@ -168,15 +169,17 @@ public final class WarmUp {
     }
   }
 
-  /// Returns a condition that is true until the plan's request count or duration for one transport
-  /// is reached, both counted from this call.
+  /// Returns the loop condition for warming up one transport. The condition becomes false on
+  /// cancellation, or once the planned request count or duration is reached, counted from this
+  /// call.
   private BooleanSupplier newContinueCondition() {
     long endNanos = clock.nanoTime() + plan.duration().toNanos();
     int goal = requests + plan.requests();
     return () -> !cancelled && requests < goal && clock.nanoTime() - endNanos < 0;
   }
 
-  /// Returns a [Pace] that obeys the gate, and stops at the plan's timeout, counted from this call.
+  /// Returns a [Pace] that runs, pauses or stops the workload as `gate` decides. It also stops the
+  /// workload once the plan's timeout has elapsed since this call.
   private Pace createPace(LongFunction<IdleGate.Verdict> gate) {
     long deadlineNanos = clock.nanoTime() + plan.timeout().toNanos();
     return () -> awaitGate(gate, deadlineNanos);

@@ -57,7 +57,7 @@ public final class AlarmStore {
   AlarmResponse apply(AlarmRequest request, StateStore.Batch batch) {
     if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
       return AlarmResponse
-          .getDefaultInstance(); // An unknown type is never active. etcd crashes on activating one.
+          .getDefaultInstance(); // Ignore unknown alarm types; activating one crashes etcd.
     }
     List<AlarmMember> result = new ArrayList<>();
     AlarmMember requested = newAlarm(request.getMemberID(), request.getAlarm());

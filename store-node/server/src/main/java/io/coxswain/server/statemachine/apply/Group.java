@@ -39,7 +39,7 @@ final class Group implements AutoCloseable {
   private boolean chunked;
   private long lastRevision;
 
-  /// The revision of the group's first change; `Long.MAX_VALUE` before it.
+  /// The revision of the group's first change; `Long.MAX_VALUE` while the group has no changes.
   private long firstRevision = Long.MAX_VALUE;
 
   /// The total size of the group's changes and responses.
@@ -73,7 +73,8 @@ final class Group implements AutoCloseable {
     return open;
   }
 
-  /// Starts the next entry. Its size is added to the chunk limit, as it is already in memory.
+  /// Starts the next log entry. The chunk size limit is raised by the entry's own size, because
+  /// those bytes are already in memory.
   void begin(Entry entry) {
     index = entry.index();
     chunkBytes = 0;
@@ -124,7 +125,7 @@ final class Group implements AutoCloseable {
     return !responseSpace.equals(TxnResponseBudget.NONE);
   }
 
-  /// Whether the group must end with the current entry.
+  /// Whether the group is full, so that no entry may follow the current one.
   boolean isFull() {
     return chunked || bytes >= BYTES_MAX;
   }
@@ -144,8 +145,8 @@ final class Group implements AutoCloseable {
     }
   }
 
-  /// Records a revision bump. As after a chunked write, the group ends and the watchers catch up
-  /// from the MVCC history.
+  /// Records that the revision was raised without key changes. The group then accepts no further
+  /// entries, and watchers catch up from the MVCC history.
   void recordRevisionBump(long revision) {
     lastRevision = revision;
     chunked = true;

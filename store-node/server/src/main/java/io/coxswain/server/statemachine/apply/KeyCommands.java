@@ -123,9 +123,10 @@ final class KeyCommands {
   private void updateLeaseAttachments(List<Change> changes, Group group) {
     for (Change change : changes) {
       long lease = change.isDelete() ? 0 : change.keyValue().getLease();
-      // A deletion can detach any number of keys, so it uses the batch that is written in chunks.
-      // Crash recovery can undo the detachment only if the attachment was stored before this group.
-      // The other lease changes are bounded: the requests name their keys.
+      // A deletion can detach any number of keys from leases, so it uses the undoable batch, which
+      // is written in chunks. The exception is a key that was attached in this group, because crash
+      // recovery can restore only attachments that were already stored.
+      // Other lease changes need no chunks, because their requests list every affected key.
       boolean undoable = change.isDelete() && group.startsAfter(change.previousModRevision());
       StateStore.Batch batch = undoable ? group.undoableBatch() : group.batch();
       leases.moveKey(batch, change.keyValue().getKey(), change.previousLease(), lease);

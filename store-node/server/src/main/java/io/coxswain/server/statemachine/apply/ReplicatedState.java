@@ -51,12 +51,13 @@ import org.jspecify.annotations.Nullable;
 /// state may be ahead of the store. A restart resumes after the applied index of the last flushed
 /// batch, so each entry takes effect exactly once.
 public final class ReplicatedState implements StateMachine {
-  /// Compaction scans this many records with each group, plus two per change in the group, so that
-  /// it outpaces the writes. The number is small because a record costs about 5 us and clients wait
-  /// for the group.
+  /// The minimum number of records that compaction scans with each applied group of entries. It
+  /// scans two more per change in the group, to outpace the writes. The minimum is small because
+  /// each record delays the group's clients by about 5 us.
   private static final int COMPACTION_RECORDS_MIN = 20;
 
-  /// The number of records that compaction scans per idle step. A new request waits for the step.
+  /// The number of records that one compaction step scans while the applier is idle. A request that
+  /// arrives meanwhile must wait until the step ends.
   private static final int COMPACTION_RECORDS_IDLE = 250;
 
   private final StateStore store;
@@ -380,7 +381,8 @@ public final class ReplicatedState implements StateMachine {
   /// Returns the log position of the entry that is being applied.
   private LogPosition position(Group group) {
     Timing timing = working.timing().current();
-    // In epoch 0, the election timeout comes from each member's flags, so it is omitted.
+    // Omit the election timeout until it is replicated (epoch 0), because each member then takes it
+    // from its own flags.
     return LogPosition.newBuilder()
         .setIncarnation(working.features().incarnation())
         .setIndex(group.index())
@@ -391,7 +393,8 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private Result changeTenants(TenantChange request, Group group) {
-    // A tenant's history is counted by reading the store, so write the earlier entries first.
+    // Write the earlier entries first, because a tenant change computes the tenant's usage by
+    // reading the store.
     publish(group);
     return new Result.Done(tenants.applyChange(request, group.batch()), keys.revision(group));
   }
@@ -423,8 +426,8 @@ public final class ReplicatedState implements StateMachine {
     return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
   }
 
-  /// Records a membership change in the state. Raft switched to the new membership when the entry
-  /// was committed, and both derive it by the same rule.
+  /// Records a membership change in the applied state. The Raft core already switched to the new
+  /// membership when the entry was committed, using the same rule as this method.
   private Outcome applyConfChange(ConfChange change, Entry entry) {
     MemberList members = working.members().withChange(working.conf(), change, entry.index());
     working = working.with(working.conf().withChange(change, entry.index()), members);
@@ -432,8 +435,9 @@ public final class ReplicatedState implements StateMachine {
     return new Outcome.MembersChanged(context.proposer(), context.requestId(), members);
   }
 
-  /// Records a timing change in the state, by the same rule as Raft. The response has the timing in
-  /// effect, so the proposer can tell whether its epoch was accepted.
+  /// Records new Raft timeouts in the applied state, accepting them by the same rule as the Raft
+  /// core. The response contains the timeouts in effect, so the proposer can tell whether its
+  /// change was accepted.
   private Outcome applyTimingChange(Timing timing, Bytes context, Entry entry, Group group) {
     TimingHistory history = working.timing().advance(timing);
     working = working.with(history);

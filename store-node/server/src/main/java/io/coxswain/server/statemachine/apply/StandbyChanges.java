@@ -112,8 +112,9 @@ public final class StandbyChanges {
         : command instanceof Command.Alarm || ForeignRequests.changesData(command);
   }
 
-  /// Whether an entry must be proposed separately. A tenant change first writes the pending batch,
-  /// which must not contain a part of the same Raft entry.
+  /// Whether an entry of the primary needs a Raft entry of its own on the standby. A tenant change
+  /// does, because applying it writes the pending batch, which must not hold a partly applied Raft
+  /// entry. For deletions, see [ForeignRequests#mayDeleteMany].
   private static boolean needsOwnEntry(PrimaryEntry entry) {
     return entry instanceof PrimaryEntry.Change(Request request)
         && (request.command() instanceof Command.ChangeTenants

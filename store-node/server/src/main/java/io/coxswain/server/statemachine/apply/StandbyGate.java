@@ -123,7 +123,8 @@ public final class StandbyGate implements Executor {
 
   private void demote(StandbyChange.Demote demote, LogPosition localPosition) {
     if (role() == Role.PRIMARY && demote.getSuccessor() != localPosition.getIncarnation()) {
-      // The successor may still need the last promotion to attach itself.
+      // Keep the record of the last promotion. The next primary may still need it to attach to this
+      // cluster.
       state =
           standbyStateAt(LogPosition.newBuilder().setIncarnation(demote.getSuccessor()))
               .setDemotedIndex(localPosition.getIndex())
@@ -205,7 +206,7 @@ public final class StandbyGate implements Executor {
       return;
     }
     for (PrimaryEntry entry : entries) {
-      // The primary has rejected the writes that follow its demotion.
+      // Stop replaying once the primary was demoted, because it rejected all later writes.
       if (state.getSuccessor() != 0) {
         break;
       }
@@ -251,7 +252,8 @@ public final class StandbyGate implements Executor {
     return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
   }
 
-  /// Returns the successor that a change demoted or fenced the primary for, or 0 if it did neither.
+  /// If the change demotes or fences the primary, returns the incarnation ID of the cluster that
+  /// replaces it. Otherwise returns 0.
   private static long successor(StandbyChange change, LogPosition primary) {
     if (change.hasDemote() && change.getDemote().getSuccessor() != primary.getIncarnation()) {
       return change.getDemote().getSuccessor();

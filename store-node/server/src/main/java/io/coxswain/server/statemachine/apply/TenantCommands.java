@@ -75,9 +75,11 @@ final class TenantCommands {
         TenantExcess.ofLease(accounts.tenants(), group.caller().user(), leases::countOf), group);
   }
 
-  /// Returns the owner to store with a new lease, so that the lease also counts toward a tenant
-  /// that is created later. Owners are stored from level 2, or if tenants exist: a restored cluster
-  /// has tenants before its leader has raised the level again.
+  /// Returns the user to store as a new lease's owner, or an empty string for none. The owner lets
+  /// the lease count toward a tenant, even one that is created later.
+  ///
+  /// Owners are stored from feature level 2 on. They are also stored whenever tenants exist,
+  /// because a restored cluster has tenants before its leader has raised the level again.
   String ownerOfLease(FeatureLevel level, Group group) {
     String user = group.caller().user();
     boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();

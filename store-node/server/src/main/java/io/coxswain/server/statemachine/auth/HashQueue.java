@@ -107,7 +107,8 @@ final class HashQueue {
     return job.result;
   }
 
-  /// Fails the calls that were rejected since the last tick. The delay keeps a client that retries at once from spinning. Also resumes paced calls.
+  /// Fails the calls that were rejected since the last tick, and resumes the calls that pacing has
+  /// delayed. Rejections wait for a tick so that a client cannot retry in a tight loop.
   void tick() {
     List<CompletableFuture<?>> due;
     boolean resume;

@@ -72,7 +72,8 @@ public final class PasswordHasher {
     if (verified.matchesOrEvict(hash, bytes)) {
       return CompletableFuture.completedFuture(true);
     }
-    // An earlier login in the queue may verify the same password.
+    // Check the cache again just before hashing, because a login ahead in the queue may have
+    // verified the same password by then.
     Supplier<Optional<Boolean>> cached =
         () -> verified.contains(hash, bytes) ? Optional.of(true) : Optional.empty();
     return queue.submit(
@@ -91,7 +92,8 @@ public final class PasswordHasher {
         });
   }
 
-  /// Responds to the calls that a full queue has rejected, and resumes paced ones. Call it several times a second.
+  /// Fails the calls that the full queue has rejected, and resumes the calls that pacing has
+  /// delayed. Call it several times a second.
   public void tick() {
     queue.tick();
   }

@@ -25,7 +25,7 @@ public enum ClusterRole {
     return this == PRIMARY;
   }
 
-  /// @throws RequestFailed `NOT_CAPABLE`, with advice, in any other role
+  /// @throws RequestFailed `NOT_CAPABLE`, with advice for the user, unless this role is `PRIMARY`
   public void requirePrimary() {
     if (!isPrimary()) {
       throw RequestFailed.withAdvice(WireError.NOT_CAPABLE, advice);

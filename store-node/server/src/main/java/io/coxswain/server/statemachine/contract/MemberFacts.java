@@ -52,7 +52,7 @@ public interface MemberFacts {
   /// Returns the size of the state store on disk, which is always positive.
   long dbSizeBytes();
 
-  /// Logical bytes in use.
+  /// Returns the logical size of the data, which shrinks with compaction.
   long dbSizeInUseBytes();
 
   long quotaBytes();

@@ -29,11 +29,13 @@ final class Checkpoints {
   /// Limits checkpointing to 1000 leases per second while leadership is unstable.
   private static final long NANOS_PER_LEASE = 1_000_000;
 
-  /// While leadership is unstable, the interval between rounds is a quarter of the term's age. A
-  /// leader change then loses at most a fifth of the time that elapsed in the term.
+  /// While leadership is unstable, the interval between checkpoint rounds is the term's age divided
+  /// by this number. At a leader change, at most the last fifth of the term is then missing from
+  /// the checkpoints.
   private static final int ROUNDS_PER_TERM = 4;
 
-  /// Leadership counts as stable again when this term has lasted this many times as long as the recent ones.
+  /// Leadership counts as stable again once the current term is this many times as long as recent
+  /// terms.
   private static final int STABLE_TERMS = 8;
 
   private final LeaseStore leaseStore;
@@ -63,9 +65,9 @@ final class Checkpoints {
     if (remaining == 0) {
       return lease.ttlSeconds();
     }
-    // A checkpoint for an earlier lease with this ID must not shorten this lease. With the feature
-    // gate that risk is accepted, so that a restarted member, which does not know the lease's age,
-    // can also use the checkpoint.
+    // The checkpoint may belong to an earlier lease with the same ID, so the lease keeps at least
+    // its TTL minus its age. The LeaseCheckpoint feature gate drops this safeguard, so that a
+    // restarted member, which does not know the lease's age, can also use the checkpoint.
     long unexpired = enabled ? 0 : lease.ttlSeconds() - lease.ageNanos(clock.nanoTime()) / NANOS;
     return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
   }

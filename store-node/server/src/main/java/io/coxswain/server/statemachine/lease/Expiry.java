@@ -58,7 +58,7 @@ final class Expiry {
   /// The leases with an in-flight revocation, oldest proposal first.
   private final LinkedHashMap<Lease, Revocation> revoking = new LinkedHashMap<>();
 
-  /// The total weight of the in-flight revocations.
+  /// The number of leases with an in-flight revocation, plus the number of their keys.
   private long inFlight;
 
   private final LongAdder expiredCount = new LongAdder();
@@ -76,8 +76,10 @@ final class Expiry {
     this.retry = retry;
   }
 
-  /// Starts tracking when this member becomes leader. Each lease expires after `seconds` plus the
-  /// extension.
+  /// Starts tracking lease deadlines when this member becomes leader.
+  ///
+  /// @param seconds returns the remaining TTL of a lease
+  /// @param extensionNanos extra time that is added to every deadline
   void promote(ToLongFunction<Lease> seconds, long extensionNanos) {
     demote();
     tracking = true;

@@ -19,8 +19,8 @@ final class Lease {
   private final long ttlSeconds;
   private final String owner;
 
-  /// The attached keys in byte order, in which every member deletes them on revocation. Leases
-  /// without keys share one empty set, because there can be very many.
+  /// The attached keys, sorted bytewise so that every member deletes them in the same order on
+  /// revocation. Leases without keys can be very numerous, so they share one empty set.
   private volatile NavigableSet<ByteString> keys = NO_KEYS;
 
   /// The remaining TTL at the last checkpoint; 0 if there was none since the last renewal.

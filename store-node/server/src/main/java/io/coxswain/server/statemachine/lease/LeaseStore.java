@@ -167,8 +167,9 @@ public final class LeaseStore {
       LeaseRecords.deleteAttachment(batch, from, key);
     }
     if (to != 0) {
+      // Copy the key, so that the lease does not keep the whole log entry in memory.
       requireNonNull(leases.get(to), "a key is put under a lease that does not exist")
-          .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer())); // do not retain the log entry
+          .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer()));
       bytes.addAndGet(bytesOf(key));
       LeaseRecords.putAttachment(batch, to, key);
     }

@@ -49,8 +49,8 @@ public final class Lessor implements Lane<Lessor.Event> {
     record RequestReceived(LessorRequest question) implements Event {}
   }
 
-  /// The limit on requests that wait for a leadership confirmation, and separately on renewals that
-  /// wait for a revocation.
+  /// The maximum number of requests that wait for a leadership confirmation. The same limit applies
+  /// separately to renewals that wait for a revocation.
   static final int PENDING_REQUESTS_MAX = 65_536;
 
   private final Mailbox<Event> mailbox;
@@ -67,8 +67,9 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// A batch of requests, and the leadership confirmation that started after they arrived.
   private record Round(List<LessorRequest> requests, CompletableFuture<Void> confirmed) {}
 
-  /// The in-flight rounds, oldest first. They overlap, so that a request waits for only one round
-  /// trip. They finish in order, because a round relies on earlier rounds to clear checkpoints.
+  /// The in-flight leadership confirmations, oldest first. Rounds overlap, so that a request waits
+  /// for only one round trip. They finish in order, because each relies on the earlier rounds to
+  /// have cleared their lease checkpoints.
   private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
   private List<LessorRequest> waiting = new ArrayList<>();
@@ -166,8 +167,8 @@ public final class Lessor implements Lane<Lessor.Event> {
       CompletableFuture<Void> round =
           checkpoints.clear(leasesToRenew(inRound)).thenCompose(_ -> authority.confirmLeadership());
       rounds.add(new Round(inRound, round));
-      // Store the original future. The one that whenComplete returns completes only after the
-      // callback, so the woken lane could find it incomplete.
+      // `rounds` must hold `round` itself, not the future that whenComplete returns. That future
+      // completes only after wake(), so the woken lane could find it incomplete.
       var _ = round.whenComplete((_, _) -> wake());
     }
   }
@@ -178,8 +179,9 @@ public final class Lessor implements Lane<Lessor.Event> {
     return requests;
   }
 
-  /// Fails the requests of all in-flight rounds after the oldest round has failed. Later rounds
-  /// cannot succeed, because the checkpoints that the oldest should have cleared may remain.
+  /// Fails the requests of all in-flight leadership confirmations, after the oldest has failed. The
+  /// later ones must fail too, because they rely on the oldest to have cleared its lease
+  /// checkpoints.
   private void failRounds(WireError error) {
     while (!rounds.isEmpty()) {
       List<LessorRequest> failed = removeOldestRound();

@@ -187,8 +187,9 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  /// Whether a quorum of the future voters has started, which means published its name. Growing
-  /// from one voter to two is always allowed, or a single member could never grow.
+  /// Whether a quorum of the voters after the change has started. A member counts as started once
+  /// it has published its name. Going from one voter to two is always allowed, or a single-member
+  /// cluster could never grow.
   private static boolean hasStartedQuorum(List<Member> voters, int joining, int joiningStarted) {
     long started =
         joiningStarted + voters.stream().filter(voter -> !voter.name().isEmpty()).count();

@@ -79,7 +79,8 @@ public final class KeyOperations {
         .addAllPrevKvs(deleted.previous());
   }
 
-  /// Reads a range, unless the response does not need it or has no space for it.
+  /// Reads a range. The read is skipped if no local client waits for the response, or if the
+  /// response budget is exceeded.
   RangeResponse range(WriteTxn txn, RangeRequest range, TxnResponseBudget responseSpace) {
     RangeQuery query = RangeTranslation.toQuery(range);
     if (!responseSpace.tryReserve(txn, query)) {

@@ -76,7 +76,8 @@ public final class ReadOnlyTxn {
     if (range.getRevision() > current) {
       throw new RequestFailed(WireError.FUTURE_REV);
     }
-    long first = kv.wasCompacted() ? kv.compactedRevision() : -1; // etcd's initial value is -1
+    // As in etcd, the compacted revision is -1 until the first compaction.
+    long first = kv.wasCompacted() ? kv.compactedRevision() : -1;
     if (range.getRevision() != 0 && range.getRevision() < first) {
       throw new RequestFailed(WireError.COMPACTED);
     }

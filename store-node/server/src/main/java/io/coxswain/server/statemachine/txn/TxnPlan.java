@@ -115,8 +115,9 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     };
   }
 
-  /// Copies a put's key and value, which otherwise alias the bytes of the whole log entry. Caches
-  /// account only for the put, so they must not retain the comparisons and the other branch.
+  /// Copies a put's key and value, which otherwise share the byte array of the whole log entry.
+  /// Without the copy, a cache would retain the entire transaction while counting only the put's
+  /// size.
   private static PutRequest copyOf(PutRequest put) {
     return put.toBuilder()
         .setKey(ByteString.copyFrom(put.getKey().asReadOnlyByteBuffer()))

@@ -67,7 +67,8 @@ final class TxnOverlaps {
     deletes.addAll(failure.deletes);
   }
 
-  /// @param allowed keys that may already have been put, by the opposite branch
+  /// @param allowed the keys that the other branch of the same nested transaction puts, which do
+  ///     not count as duplicates
   private void addPut(ByteString key, Set<ByteString> allowed) {
     boolean twice = !puts.add(key) && !allowed.contains(key);
     if (twice || deletes.contains(key)) {

@@ -113,7 +113,8 @@ final class CatchUp {
         ring.read(inRing.firstKey().next(), batchLimits().bytes()).stream()
             .filter(revision -> revision.revision() <= current)
             .toList();
-    // The batch is empty if the ring has just evicted the revision. The history then serves it.
+    // The batch is empty if the ring has just evicted the revision. The watchers then catch up from
+    // the MVCC history.
     if (!batch.isEmpty()) {
       deliverBatch(new RevisionBatch(batch, batch.getLast().revision()), inRing, current);
     }
@@ -166,7 +167,8 @@ final class CatchUp {
   }
 
   /// Returns the watchers whose next revision is below `revision`, up to the limit for one step.
-  /// Unlike [#selectWatchers], it includes those in the middle of a large revision.
+  /// Unlike [#selectWatchers], it includes watchers that have received only part of a large
+  /// revision.
   private List<Watcher> watchersBelow(
       SortedMap<Backlog.WatcherPosition, Watcher> watchers, long revision) {
     return watchers.values().stream()

@@ -85,7 +85,8 @@ final class LargeRevisions {
     return new Part(earlier.first(), later.last(), earlier.bytes() + later.bytes());
   }
 
-  /// Sends one response of a watcher's part, or blocks the watcher if its stream is not ready.
+  /// Sends a watcher the next response with its events of a large revision, or blocks the watcher
+  /// if its stream is not ready.
   void sendNext(Watcher watcher, long current) {
     long revision = watcher.state().next();
     if (!delivery.canSendTo(watcher)) {

@@ -156,7 +156,8 @@ final class OpenStream implements WatchStream {
     return closed;
   }
 
-  /// Whether any response may be sent.
+  /// Whether the stream can send a response: the outlet is ready, and no fragmented response is in
+  /// progress.
   boolean isReady() {
     return reservedFor == null && isOutletReady();
   }

@@ -26,7 +26,8 @@ final class SendBudget {
   /// How often the lane checks for freed memory while streams are waiting.
   private static final long CHECK_INTERVAL_NANOS = 10_000_000;
 
-  /// A holder with this many unread bytes has a backlog.
+  /// The number of unread bytes at which a user or connection counts as having a backlog, and gets
+  /// lower memory limits.
   private static final long BACKLOG_BYTES = 256 << 10;
 
   // Memory limits, in percent of the share. Responses to commands have higher limits than events,

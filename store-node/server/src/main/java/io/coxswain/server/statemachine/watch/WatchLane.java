@@ -121,8 +121,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.table = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(table, budget, settings.fragmentBytesMax());
-    // The threshold for a large revision is at least two fragments, so that a revision whose values
-    // all came in one request stays below it.
+    // A revision counts as large only above at least twice the fragment size. That way, the values
+    // of a single request never make a revision large.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
     LargeRevisions large =
         new LargeRevisions(table, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
@@ -149,8 +149,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   public void onApplied(List<AppliedRevision> revisions) {
     revisions.forEach(ring::append);
     if (counts.streams() > 0) {
-      // Without streams no wakeup is needed: the first stream wakes the lane, which checks the ring
-      // again after updating the counts.
+      // Wake the lane only if a stream is open. A stream that opens concurrently misses nothing: it
+      // wakes the lane itself, and the lane rechecks the ring after updating `counts`.
       wake();
     }
   }
@@ -223,7 +223,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   private void wake() {
     if (woken.compareAndSet(false, true) && !mailbox.offer(Wake.WAKE)) {
-      // The lane is stopping or its mailbox is full of wakeups, so this one is not needed.
+      // The wakeup can be dropped: the lane is stopping, or its mailbox is already full of wakeups.
       woken.set(false);
     }
   }

@@ -90,10 +90,10 @@ final class WatcherTable {
     return reservations.size();
   }
 
-  /// Adds a watcher if its tenant's limit and its holder's share allow it.
+  /// Adds a watcher if its tenant's watcher limit and its client's memory share allow it.
   ///
-  /// @param evict cancels this watcher when a smaller holder needs its memory
-  /// @return the reason if it is rejected
+  /// @param evict cancels this watcher to free memory for a client that uses less
+  /// @return the reason if the watcher is rejected
   Optional<String> tryAdd(Watcher watcher, Runnable evict) {
     WatchAccount account = watcher.stream().account();
     if (!account.tryOpenWatcher()) {

@@ -20,7 +20,8 @@ public final class BoltReader {
   private static final int PAGE_BYTES_MIN = 1 << 10;
   private static final int PAGE_BYTES_MAX = 1 << 20;
 
-  /// A leaf can hold four values of any size, and etcd recommends at most 10 MiB per value.
+  /// The size limit of a leaf page. A leaf can hold four values of any size, and etcd recommends at
+  /// most 10 MiB per value.
   private static final int LEAF_BYTES_MAX = 64 << 20;
 
   private static final int DEPTH_MAX = 32;
@@ -40,7 +41,8 @@ public final class BoltReader {
   private record Node(ByteBuffer bytes, long offset) {}
 
   /// @param wanted the names of the buckets that may be read later
-  /// @throws MalformedFile if the file has no valid meta page, or is shorter than that declares
+  /// @throws MalformedFile if the file has no valid meta page, or is shorter than the meta page
+  ///     declares
   public BoltReader(Disk.File file, Set<String> wanted) throws IOException {
     this.file = file;
     this.meta = findMeta();
@@ -154,7 +156,7 @@ public final class BoltReader {
     }
   }
 
-  /// A walk through one tree.
+  /// A traversal of one B+ tree in key order.
   private final class Walk {
     private final int flags;
     private final Visitor visitor;

@@ -13,8 +13,8 @@ public final class BoltWriter {
   /// The transaction ID. It is even, because bbolt writes even transactions to meta page 0.
   private static final long TRANSACTION = 2;
 
-  /// A page grows into overflow pages if its padding would exceed an eighth of its data, because
-  /// padding counts toward etcd's quota.
+  /// Limits a page's padding to an eighth of its data, because padding counts toward etcd's quota.
+  /// A page that would need more padding takes the next entry too, and grows into overflow pages.
   private static final int PADDING_DIVISOR = 8;
 
   private final Consumer<Page> out;
@@ -64,7 +64,8 @@ public final class BoltWriter {
       if (full && kind != Page.Kind.BRANCH) {
         flushToParent();
       } else if (full && entries.size() > 2) {
-        // The next branch begins with two children: bbolt panics when it rebalances an only child.
+        // Move the last child to the next branch page, so that the page starts with two children.
+        // bbolt panics when it rebalances an only child.
         BucketEntry carried = entries.removeLast();
         bytes -= kind.bytesOf(carried);
         flushToParent();

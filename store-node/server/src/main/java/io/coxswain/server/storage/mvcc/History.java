@@ -98,7 +98,8 @@ final class History {
     }
   }
 
-  /// The superseded-bytes counter at the end of a revision that has not been compacted.
+  /// Returns the total size of all replaced records and tombstones as of revision `main`, which
+  /// must not be compacted.
   long supersededBytesAt(long main) {
     long superseded = -1;
     try (StateStore.View view = store.view();
