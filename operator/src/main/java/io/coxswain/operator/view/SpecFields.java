@@ -10,7 +10,7 @@ import java.util.List;
 /// @param used the fields that are set, except those that have their default value
 /// @param pruned the fields that were in use until an older CRD pruned them
 public record SpecFields(long generation, List<String> used, List<String> pruned) {
-  /// Nothing is recorded.
+  /// The value for a cluster whose spec fields have not been recorded.
   public static final SpecFields NONE = new SpecFields(0, List.of(), List.of());
 
   public SpecFields {
@@ -18,7 +18,8 @@ public record SpecFields(long generation, List<String> used, List<String> pruned
     pruned = List.copyOf(pruned);
   }
 
-  /// Whether the spec is incomplete, so that the operator must not act on it.
+  /// Whether an older CRD has pruned fields from the spec. The operator must not act on such a
+  /// spec.
   public boolean anyPruned() {
     return !pruned.isEmpty();
   }

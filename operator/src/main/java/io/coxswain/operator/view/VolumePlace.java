@@ -34,8 +34,8 @@ public record VolumePlace(NodeSelector nodes, boolean onOneNode) {
                     .allMatch(term -> namesOneNode(term, selected))));
   }
 
-  /// Each CSI driver uses its own topology label, so this also accepts any requirement whose only
-  /// value is the selected node's name.
+  /// Whether the term matches a single node by its hostname label. Each CSI driver has its own
+  /// topology label, so any other label counts too if its only value is the selected node's name.
   private static boolean namesOneNode(NodeSelectorTerm term, Optional<String> selected) {
     return Stream.concat(stream(term.getMatchExpressions()), stream(term.getMatchFields()))
         .filter(rule -> "In".equals(rule.getOperator()) && rule.getValues().size() == 1)

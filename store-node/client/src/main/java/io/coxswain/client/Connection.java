@@ -53,7 +53,7 @@ public final class Connection implements AutoCloseable {
     return member;
   }
 
-  /// Makes one attempt, so the call need not be safe to repeat.
+  /// Calls the current member once, without retries, so the call need not be idempotent.
   public <T> T call(MemberCall<T> calls) throws IOException {
     try {
       return calls.execute(channel());
@@ -90,7 +90,7 @@ public final class Connection implements AutoCloseable {
     }
   }
 
-  /// Returns empty if no member is connected or the RPC fails.
+  /// Sends a read to the current member. Returns empty if no member is connected or the RPC fails.
   <T> Optional<T> tryCurrentMember(MemberCall<T> read) throws IOException {
     Channel member = channel;
     return member == null ? Optional.empty() : read.emptyOnError(_ -> true).execute(member);

@@ -20,7 +20,8 @@ public final class LogReader implements AutoCloseable {
   private final LongFunction<MemberCall<ReadLogResponse>> requests;
   private int readsAtLeader;
 
-  /// @param requests creates the [#request] for an index, and may reject its response
+  /// @param requests creates the call that reads from a given index, based on [#request]. The call
+  ///     may throw to reject a response.
   public LogReader(Connection connection, LongFunction<MemberCall<ReadLogResponse>> requests) {
     this.connection = connection;
     this.requests = requests;
@@ -32,7 +33,8 @@ public final class LogReader implements AutoCloseable {
     return MemberCall.of(LogGrpc.getReadMethod(), request, timeout);
   }
 
-  /// Tries one member at a time, so that a slow link between sites carries the entries once.
+  /// Reads the entries starting at `fromIndex`. Members are tried one at a time, so that the
+  /// entries cross a slow link between sites only once.
   public synchronized ReadLogResponse read(long fromIndex) throws IOException {
     for (int attempt = 1; ; attempt++) {
       ReadLogResponse response = connection.callAnyMember(requests.apply(fromIndex));
@@ -46,7 +48,7 @@ public final class LogReader implements AutoCloseable {
     }
   }
 
-  /// Uses the leader only if no follower can serve the read.
+  /// Reads the entries from a follower, or from the leader if no follower can serve them.
   ///
   /// @throws StatusRuntimeException if no member responds
   public synchronized ReadLogResponse readPreferringFollower(long fromIndex) throws IOException {

@@ -43,8 +43,10 @@ public record Assessor(
         policy.getFast() ? Profile.FAST : Profile.STANDARD);
   }
 
-  /// @param before the previous assessment, made by this member or the previous leader, with the
-  ///     current policy
+  /// Assesses the cluster from the current telemetry.
+  ///
+  /// @param before the previous assessment by this member or the previous leader, updated to carry
+  ///     the current timing policy
   public Result assess(Assessment before) {
     boolean disturbed =
         changing
@@ -93,11 +95,11 @@ public record Assessor(
     return new Result(next.build(), change.map(Target::timing));
   }
 
-  /// Returns the last timeout change. If its timeouts still match the target, a missing or outdated
-  /// reason is replaced with the current one.
+  /// Returns the record of the last timeout change. If the reason for that change is missing or
+  /// outdated and the current timeouts equal `target`, the record gets the reason from `target`.
   private TimingProposal lastChange(Assessment before, Target target) {
     TimingProposal last = before.getChange();
-    // The reason is lost if a leader transfers leadership right after a change.
+    // The record of a timeout change is lost if a leader transfer directly follows the change.
     boolean missed = before.getPolicy().getAutomatic() && last.getEpoch() < epoch;
     boolean outdated =
         last.getEpoch() == epoch

@@ -50,8 +50,8 @@ public record ClusterTelemetry(
     return site(id).getRole() == Site.Role.TIE_BREAKER;
   }
 
-  /// The tie-breakers that the quorum does not need: all of them if the other voters that this
-  /// member reaches form a quorum, and otherwise none.
+  /// Returns all tie-breakers if the other reachable voters form a quorum without them, and
+  /// otherwise an empty list.
   List<Long> spareTieBreakers() {
     long others = voters.stream().filter(id -> !isTieBreaker(id) && isLiveVoter(id)).count();
     return others > voters.size() / 2
@@ -71,8 +71,9 @@ public record ClusterTelemetry(
         && (telemetryOf(id).getSettling() || telemetryOf(id).getUptimeMillis() < WARM_UP_MILLIS);
   }
 
-  /// The size of the recurring peaks. Returns 0 if one of the given members is settling, or if the
-  /// last peak occurred during its startup, because older versions keep reporting startup peaks.
+  /// Returns the length of the recurring delay in `peaks`, ignoring startup delays. The result is 0
+  /// if a member in `ids` is starting or catching up. It is also 0 if the newest delay occurred
+  /// during such a member's startup, because older versions keep reporting those delays.
   double recurringPeakMillis(Peaks peaks, long... ids) {
     boolean temporary =
         Arrays.stream(ids)

@@ -14,8 +14,8 @@ record CpuShortage(Telemetry measured, Limits limits) {
   private static final double PRESSURE_MAX = 0.5;
   private static final double RUN_QUEUE_SHARE_MAX = 0.25;
 
-  /// Below this share of run-queue delay, the host's CPU pressure is taken to affect only other
-  /// processes.
+  /// A member is affected by its host's CPU pressure only if it spends more than this fraction of
+  /// its time waiting for a CPU.
   private static final double RUN_QUEUE_SHARE_NOTABLE = 0.05;
 
   private static final double WAIT_MILLIS_MAX = 100;

@@ -16,9 +16,10 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
   /// connections of a newly started member.
   private static final long PATH_BEGIN_MILLIS = 20_000;
 
-  /// Catch-all causes wait longer, because the evidence for a specific cause can lag. When latency
-  /// rises, responses are late before the round-trip estimate catches up. A CPU-starved member
-  /// delays its echoes before it reports its CPU waits.
+  /// The delay before a finding with an unspecific cause is raised. It is longer than usual because
+  /// the evidence for a specific cause can arrive late. For example, the round-trip estimate lags
+  /// behind a rise in latency, and a CPU-starved member responds late to probes before it reports
+  /// its CPU waits.
   private static final long UNEXPLAINED_BEGIN_MILLIS = 16_000;
 
   private static final long END_MILLIS = 20_000;
@@ -59,9 +60,9 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
 
   private Optional<Finding> keepOrClear(
       Cause cause, Finding old, Optional<Finding> beyond, Optional<Finding> near) {
-    // Use the normal threshold for a finding that timeout tuning can resolve. The planner raises
-    // the timeouts only for delays above that threshold, so under the lower one the finding would
-    // never clear.
+    // If longer timeouts can resolve the finding, clear it at the normal threshold instead of the
+    // lower one. Timeout tuning ignores delays between the two thresholds, so such a delay would
+    // otherwise keep the finding active forever.
     boolean retimed = cause.isMitigatedByLongerTimeout() && before.getEpoch() != next.getEpoch();
     boolean exact =
         retimed || (cause.isMitigatedByLongerTimeout() && next.getPolicy().getAutomatic());

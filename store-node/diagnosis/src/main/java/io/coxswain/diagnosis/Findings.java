@@ -37,7 +37,10 @@ public record Findings(
         .toList();
   }
 
-  /// @param next has the policy, the target, the epoch, and the voters that are excluded or ineligible
+  /// Adds this round's findings to `next`.
+  ///
+  /// @param next the new assessment. Its policy, target timeouts, epoch, and excluded and
+  ///     ineligible voters must already be set.
   void addTo(Assessment.Builder next, Assessment before) {
     Diagnosis diagnosis = new Diagnosis(cluster, next.build());
     long heartbeat = Math.min(timing.heartbeatMillis(), next.getTarget().getHeartbeatMillis());

@@ -20,10 +20,11 @@ public final class Fitness {
   /// An fsync that takes this long counts as stalled.
   public static final long STALL_MILLIS = 500;
 
-  /// Shorter recurring delays do not justify a leader change.
+  /// A recurring delay must exceed this length to justify a leader transfer.
   static final double RECURRING_DELAY_MILLIS_MIN = 200;
 
-  /// CPU throttling in every scheduling period counts as a delay of this length.
+  /// Converts CPU throttling to a delay: a member that is throttled in every scheduling period is
+  /// rated as having this delay.
   private static final double THROTTLED_MILLIS = 500;
 
   private Fitness() {}

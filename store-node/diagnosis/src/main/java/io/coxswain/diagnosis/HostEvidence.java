@@ -4,46 +4,48 @@ import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
 
-/// How much of a measured delay the host can account for.
+/// Estimates how much of a measured delay is due to a member's process pauses and CPU waits.
 ///
-/// @param lastMinute whether only the pauses of the last minute count, instead of those of five minutes
+/// @param lastMinute whether to consider only the last minute, instead of the last five minutes
 record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// A pause or a retransmission explains a delay of up to this multiple of its length.
   static final double EXPLAINED_MARGIN = 1.25;
 
-  /// Garbage collections that wait for a CPU stop a process for at most this fraction of the time.
+  /// The largest fraction of time that GC pauses are assumed to take on a host that is short of
+  /// CPU. A process that is paused for longer has another problem.
   private static final double STOPPED_SHARE_MAX = 0.1;
 
-  /// A JVM that spends this fraction of its unpaused time waiting for a CPU takes seconds to reach
-  /// a safepoint, which looks like a freeze.
+  /// A JVM counts as CPU-starved if it waits for a CPU for more than this fraction of the time
+  /// between its pauses. Such a JVM takes seconds to reach a safepoint, so it appears frozen.
   private static final double STARVED_SHARE = 0.9;
 
-  /// CPU waits of this length also indicate starvation, and sooner than `STARVED_SHARE`, which is
-  /// compared with a 30 s average.
+  /// A JVM also counts as CPU-starved if its recurring CPU waits exceed this length. This check
+  /// reacts sooner than the one with `STARVED_SHARE`, which uses a 30 s average.
   private static final double STARVED_WAIT_MILLIS = 1000;
 
-  /// A pause counts as a CPU wait if this fraction of it was spent on a run queue, even if the
-  /// process is often stopped.
+  /// If a process pauses often, its pauses are blamed on a CPU shortage only if its CPU waits last
+  /// at least this fraction of a pause.
   private static final double WAITED_SHARE_MIN = 0.5;
 
-  /// A garbage collection can take this long on a busy host, where a thread that computes waits much more than one that mostly sleeps.
+  /// The length that a GC pause can reach on a busy host even if the measured CPU waits are short.
+  /// A busy GC thread waits much longer for a CPU than the measuring thread, which mostly sleeps.
   private static final double SLOWED_COLLECTION_MILLIS = 750;
 
   private static final double RUNNING_SHARE_MIN = 0.1;
 
-  /// Shorter waits for a CPU are not recorded.
+  /// The shortest wait for a CPU that members record.
   private static final double WAIT_MILLIS_MIN = 20;
 
   /// The number of consecutive CPU waits assumed for one task. An fsync, a probe's echo or a
   /// garbage collection wakes several threads in turn, and each of them waits for a CPU.
   private static final double WAITS_IN_A_ROW = 3;
 
-  /// The thread that measures the run-queue delay sleeps this long between two waits.
+  /// The sleep between two samples of the thread that measures the run-queue delay.
   private static final double SLEEP_MILLIS = 10;
 
   private static final double RUN_QUEUE_SHARE_CAP = 0.99;
 
-  /// An upper bound on the thread wake-ups, and so the CPU waits, within the fastest fsync.
+  /// The most times that the fastest fsync is assumed to wait for a CPU: once per thread wake-up.
   private static final double WAITS_PER_SYNC = 5;
 
   /// Delays up to this age are compared with the last minute's pauses. It is less than a minute
@@ -60,8 +62,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return new HostEvidence(measured, limits, true);
   }
 
-  /// Returns a view of the period in which `delays` occurred. If they are recent, only the last
-  /// minute counts, because a pause that ended well before them cannot explain them.
+  /// Returns the evidence for the period in which `delays` occurred. For recent delays that is only
+  /// the last minute, because an older pause cannot have caused them.
   ///
   /// @param reporter the telemetry that contains the delays
   HostEvidence forPeriodOf(Peaks delays, Telemetry reporter) {
@@ -137,9 +139,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return Math.max(explainedByPauseMillis(), waits);
   }
 
-  /// The longest delay that the member's longest CPU waits can explain, or 0 in a view of the last
-  /// minute. The longest waits remain on record after a noisy neighbor has gone, so they can
-  /// explain an older delay that the recurring waits cannot.
+  /// Returns the longest delay that the member's longest CPU waits can explain, or 0 if
+  /// `lastMinute` is set. Unlike recurring waits, the longest waits are still reported after a CPU
+  /// shortage has ended, so they can explain older delays.
   double explainedByLongestWaitsMillis() {
     return lastMinute ? 0 : WAITS_IN_A_ROW * longestPeakMillis(measured.getCpuWaits());
   }
@@ -188,8 +190,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
         : Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis());
   }
 
-  /// The recurring peak, capped at the longest peak in the window, because infrequent peaks count
-  /// as recurring for many minutes after the last one.
+  /// Returns the length of the recurring delay, capped at the longest delay in the considered
+  /// period. The cap is needed because a rare delay is reported as recurring for many minutes after
+  /// it last occurred.
   private double recurringPeakMillis(Peaks peaks) {
     return Math.min(peaks.getRecurringMillis(), longestPeakMillis(peaks));
   }

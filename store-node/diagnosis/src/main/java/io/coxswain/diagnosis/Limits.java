@@ -12,14 +12,14 @@ import java.util.List;
 /// @param electionMillis the current election timeout
 /// @param scale multiplies every threshold: 1 to raise a finding, less to keep it active
 record Limits(long heartbeatMillis, long electionMillis, Profile profile, double scale) {
-  /// A delay that etcd's default election timeout would not tolerate is reported even if the
-  /// current timeout tolerates it.
+  /// etcd's default election timeout. A delay that needs a longer timeout than this is reported
+  /// even if the current timeout is long enough.
   private static final double NOTABLE_MILLIS = 1000;
 
   private static final double LATENESS_MARGIN = 1.25;
 
-  /// Losing contact with a quorum for more than this fraction of the election timeout is a near
-  /// miss.
+  /// The fraction of the election timeout above which a gap in the leader's contact with a quorum
+  /// counts as nearly causing an election.
   private static final double NEAR_MISS_SHARE = 0.6;
 
   boolean exceeds(double value, double limit) {
@@ -33,8 +33,8 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
         : 0;
   }
 
-  /// The election timeout required to keep this delay in a quorum's responses from being a near
-  /// miss.
+  /// Returns the election timeout that leaves a safe margin ([#NEAR_MISS_SHARE]) when a quorum's
+  /// responses are late by `delayMillis`.
   double requiredTimeoutForQuorumGapMillis(double delayMillis) {
     return ((double) heartbeatMillis + delayMillis) / NEAR_MISS_SHARE;
   }

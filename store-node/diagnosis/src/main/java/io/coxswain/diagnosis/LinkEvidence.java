@@ -16,11 +16,12 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   /// Up to this loss rate, two losses in a row are not expected.
   private static final double RARE_LOSS = 1e-3;
 
-  /// Delayed acknowledgements alone can raise the kernel's estimate this far.
+  /// TCP delays up to this length are ignored, because delayed ACKs alone can add this much to the
+  /// kernel's round-trip estimate.
   private static final double KERNEL_NOISE_MILLIS = 80;
 
-  /// The fraction of a delay that TCP's round-trip estimate must show to confirm the delay. The
-  /// kernel smooths that estimate, so it reflects only a part of each delay.
+  /// A delay is blamed on the network only if TCP's round-trip estimate rises by more than this
+  /// fraction of it. The kernel smooths the estimate, so it shows only a part of each delay.
   private static final double KERNEL_SHARE_MIN = 0.33;
 
   /// The network's part of the round trip.
@@ -37,7 +38,8 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
             .filter(LinkTelemetry::hasRoundTripMillis)
             .mapToDouble(LinkTelemetry::getRoundTripMillis)
             .reduce(millis, Math::min);
-    // Older versions report a median, which a busy host inflates in both directions.
+    // Older versions report the median round-trip time, which a busy host inflates in both
+    // directions. Cap their value at TCP's own estimate.
     return measured.getPath() == Path.PATH_UNSPECIFIED
         ? Math.min(agreed, measured.getTcpRoundTripMillis())
         : agreed;
@@ -63,9 +65,11 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     return Math.max(measured.getTcpRtoMillis(), networkRoundTripMillis() + RTO_MARGIN_MILLIS);
   }
 
-  /// The recurring delay of the probe echoes if TCP's round-trip times confirm it, and otherwise 0.
-  /// The result is also 0 if either member paused for as long as the delay, because a frozen VM or
-  /// a preempted thread that holds the socket inflates TCP's round-trip times too.
+  /// Returns the recurring delay of probe responses if TCP's round-trip times show it too, and
+  /// otherwise 0.
+  ///
+  /// The result is also 0 if either member paused for as long as the delay. A frozen VM, or a
+  /// preempted thread that holds the socket, also inflates TCP's round-trip times.
   double jitterMillis() {
     double delay = delayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
@@ -77,7 +81,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     return confirmed && delay > pause ? delay : 0;
   }
 
-  /// The recurring delay of the echoes if neither the network nor the hosts account for it, and otherwise 0.
+  /// The recurring delay of probe responses, or 0 if the network or the hosts explain it.
   double unexplainedDelayMillis() {
     double delay = delayMillis();
     double hosts =
@@ -89,7 +93,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     return jitterMillis() == 0 && delay > hosts ? delay : 0;
   }
 
-  /// The recurring delay of the echoes, or 0 if retransmissions explain it.
+  /// The recurring delay of probe responses, or 0 if retransmissions explain it.
   private double delayMillis() {
     double delay = cluster.recurringPeakMillis(link.measured().getDelays(), link.from(), link.to());
     double retransmission =
@@ -111,7 +115,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
             other.measured().getLoss() > 0 && !Collections.disjoint(other.ends(), link.ends()));
   }
 
-  /// The evidence of both hosts, because either one can delay an echo.
+  /// The evidence for the hosts at both ends of the link. Either one can delay a probe response.
   private Stream<HostEvidence> hostEvidence() {
     return link.ends().stream().map(id -> new HostEvidence(cluster.telemetryOf(id), limits));
   }

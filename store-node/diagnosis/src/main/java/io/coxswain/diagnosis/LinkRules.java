@@ -83,8 +83,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                         heard ? "the other direction works" : "other members can connect")));
   }
 
-  /// Whether the member's probes report that it is settling. The leader has no telemetry from a
-  /// restarted member while it still dials the old address.
+  /// Whether the member's probes tell its peers that it is starting or catching up. The member's
+  /// telemetry may be missing after a restart, while the leader still dials its old address.
   private boolean probesReportSettling(long id) {
     return cluster.links().stream()
         .filter(link -> link.to() == id && hasFreshTelemetry(link))

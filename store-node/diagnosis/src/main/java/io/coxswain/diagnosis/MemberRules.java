@@ -19,8 +19,8 @@ final class MemberRules {
   private static final double BACKLOG_MILLIS_MAX = 500;
   private static final double SHORT_MILLIS = 100;
 
-  /// An older backlog is not blamed on the CPU, because the current number of waiting writes does
-  /// not show what the load was then.
+  /// The maximum age of a queue backlog that is blamed on a CPU shortage. For an older backlog,
+  /// overload cannot be ruled out, because only the current number of waiting writes is known.
   private static final long BACKLOG_AGE_MILLIS_MAX = 5000;
 
   private final ClusterTelemetry cluster;
@@ -117,9 +117,9 @@ final class MemberRules {
         : Optional.empty();
   }
 
-  /// The p99 fsync latency of the last hour, capped at that of the last minute, or 0 if the host
-  /// explains it. For an idle member the median is used, because the p99 may come from a past CPU
-  /// shortage.
+  /// Returns the lower of the last hour's and the last minute's p99 fsync latency, or 0 if pauses
+  /// or CPU waits explain it. An idle member's median is used instead, because its p99 may come
+  /// from a past CPU shortage.
   private double sustainedSyncMillis() {
     DiskTelemetry disk = measured.getDisk();
     if (cluster.isSettling(id)) {

@@ -24,8 +24,8 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
   private static final int STALLS_OF_A_KIND_MAX = 32;
   private static final long KEEP_MILLIS = 24 * 3_600_000;
 
-  /// Stalls up to this long before a starting member's first report are attributed to its startup,
-  /// which already loads the host.
+  /// A starting member loads its host before it sends telemetry. Stalls up to this long before its
+  /// first report are therefore attributed to its startup.
   private static final long START_MILLIS = 20_000;
 
   /// The longest JIT warm-up, which is reached on a host that is short of CPU.
@@ -68,7 +68,8 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
         : 0;
   }
 
-  /// Whether a series of stalls that began during a member's start goes on after its usual warm-up.
+  /// Whether a member's JIT warm-up is taking longer than usual: write stalls that began during its
+  /// startup are still occurring.
   static boolean isWarmUpProlonged(PlannerMemory memory, ClusterTelemetry cluster) {
     return memory.getStallsList().stream()
             .anyMatch(stall -> stall.getDisturbed() && stall.getAgeMillis() < QUIET_MILLIS)
@@ -112,11 +113,12 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     return new StallHistory(newestOfEachKind(current), undisturbed);
   }
 
-  /// Whether the stall is only the effect of a longer round trip, which makes every response look
-  /// late until it has been measured. Such gaps are dropped once the heartbeat interval has
-  /// adapted. Otherwise they would keep the timeouts high after the round trip has shrunk again.
-  /// The check uses the heartbeat interval because the round trip can shrink while members still
-  /// report the gaps.
+  /// Whether the stall is only the result of an increased round-trip time.
+  ///
+  /// Until the increase is measured, every response looks late and is reported as a stall. These
+  /// stalls are dropped once the heartbeat interval has adapted, or they would keep the timeouts
+  /// high after the round-trip time falls again. The stall is compared with the heartbeat interval,
+  /// because the round-trip time can fall while members still report the stall.
   private static boolean isExplainedByRoundTrip(WriteStall stall, Timing timing) {
     return stall.getKind() == Kind.QUORUM_GAP
         && stall.getMillis() < DISTANCE_HEARTBEATS * timing.heartbeatMillis();

@@ -2,10 +2,10 @@ package io.coxswain.diagnosis;
 
 import java.util.List;
 
-/// A measurement that exceeds its threshold in one round.
+/// A measurement that exceeds its threshold in one assessment round.
 ///
 /// @param members the member, or the two ends of the link
-/// @param size the magnitude, used to rank symptoms with the same cause
+/// @param size ranks symptoms with the same cause
 /// @param evidence text for the user that states the measurement and the threshold
 record Symptom(Cause cause, List<Long> members, boolean harmful, double size, String evidence) {
   Symptom withSize(double other) {

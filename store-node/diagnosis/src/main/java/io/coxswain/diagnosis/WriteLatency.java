@@ -11,7 +11,8 @@ final class WriteLatency {
   private final ClusterTelemetry cluster;
   private final List<Link> links;
 
-  /// The voters that the leader reaches. The last reports of a lost site must not count as writes.
+  /// The voters that the leader reaches. Only their write rates count, because the rates that a
+  /// lost site last reported are stale.
   private final List<Long> live;
 
   WriteLatency(ClusterTelemetry cluster) {

@@ -11,7 +11,7 @@ final class Checks {
     }
   }
 
-  /// Terms, indexes and similar counters are never negative.
+  /// Rejects a negative term, index or similar counter.
   static void requireNonNegative(String name, long value) {
     if (value < 0) {
       throw new IllegalArgumentException(name + " must be >= 0, was " + value);

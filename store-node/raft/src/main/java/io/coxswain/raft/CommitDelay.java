@@ -6,8 +6,8 @@ package io.coxswain.raft;
 /// It delays only while most commits are soon followed by a proposal. With sparse writes, a delay
 /// would slow down watchers and save no message.
 final class CommitDelay {
-  /// The longest delay of an announcement. It is below 2 ms so that a timer that fires slightly
-  /// late still meets that limit.
+  /// The longest time that the leader delays sending a new commit index. The value keeps the delay
+  /// below 2 ms even if the timer fires slightly late.
   private static final long WAIT_NANOS = 1_800_000;
 
   private static final int SCORE_TO_WAIT = 4;
@@ -17,8 +17,8 @@ final class CommitDelay {
   /// within [#WAIT_NANOS], and falls when the proposal comes later.
   private int score;
 
-  /// The time by which a proposal must arrive to raise the score: [#WAIT_NANOS] after the first
-  /// commit since the last proposal.
+  /// The deadline for the next proposal to raise `score`. It is [#WAIT_NANOS] after the first
+  /// commit that followed the previous proposal.
   private long proposalExpectedNanos = Deadline.NEVER;
 
   private long deadlineNanos = Deadline.NEVER;

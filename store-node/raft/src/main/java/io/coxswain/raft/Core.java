@@ -131,8 +131,8 @@ final class Core {
     gone.removeIf(peer -> !conf.contains(peer) && peer != role.leader());
   }
 
-  /// Marks a peer as alive. Call it only for messages that cannot have been queued since before the
-  /// peer exited.
+  /// Marks a peer as alive after a message from it. Do not call this for a message that may have
+  /// waited in a queue, because the peer may have exited since.
   void markAlive(long peer) {
     gone.remove(peer);
   }

@@ -37,9 +37,9 @@ final class ElectionRound {
     return Deadline.isDue(core.now(), deadlineNanos());
   }
 
-  /// Resets the backoff because an election has become more likely to succeed. If the shorter
-  /// timeout has already passed, the round expires after a random delay, because other members may
-  /// react to the same event.
+  /// Resets the election backoff after an event that makes an election more likely to succeed. If
+  /// the round has already outlasted the reset timeout, it expires after a random delay instead of
+  /// at once, because other members may react to the same event.
   void resetBackoff() {
     core.resetFailedElections();
     if (hasExpired()) {

@@ -186,13 +186,14 @@ public final class EntryBuffer {
     return all;
   }
 
-  /// Bytes of the entries in memory, without the few changes that are never evicted.
+  /// The size of the entries in memory. It excludes the few older membership and timing changes
+  /// that eviction has skipped.
   long bytesInMemory() {
     return heldBytes;
   }
 
-  /// Evicts the oldest entries, none after `index`, until at most `bytesMax` are held. Those up to `index`
-  /// must be on disk.
+  /// Evicts the oldest entries until at most `bytesMax` bytes are in memory. Only entries up to
+  /// `index` are evicted, and those must be on disk.
   public void evict(long index, long bytesMax) {
     while (heldBytes > bytesMax && evictedIndex < index) {
       evictedIndex++;
@@ -205,8 +206,8 @@ public final class EntryBuffer {
     }
   }
 
-  /// Returns the entries from `from` up to `to` that fit in `bytesMax`, which the first may exceed.
-  /// It stops before an evicted entry.
+  /// Returns as many entries between `from` and `to` as fit in `bytesMax`. The first entry may
+  /// exceed that limit. The result ends before the first evicted entry.
   List<Entry> slice(long from, long to, long bytesMax) {
     int count = 0;
     long bytes = 0;

@@ -17,8 +17,9 @@ final class EvictedReads {
   private final Map<Long, EntryBuffer> results = new HashMap<>();
   private List<Ready.LogRead> requests = new ArrayList<>();
 
-  /// Returns the entries from `from` up to `to` if they were read in this turn: as many as fit in
-  /// `bytesMax`, but at least one. Otherwise requests a read and returns none.
+  /// Returns the entries between `from` and `to` if their disk read has completed since the last
+  /// [Ready]. The result has as many entries as fit in `bytesMax`, but at least one. Otherwise this
+  /// requests a disk read and returns an empty list.
   List<Entry> getOrRequest(long from, long to, long bytesMax) {
     EntryBuffer read = results.get(from);
     if (read != null) {
@@ -45,7 +46,7 @@ final class EvictedReads {
     return !requests.isEmpty();
   }
 
-  /// Discards this turn's results, and returns the new read requests.
+  /// Discards the entries that were read since the last [Ready], and returns the new read requests.
   List<Ready.LogRead> endTurn() {
     results.clear();
     List<Ready.LogRead> reads = requests;

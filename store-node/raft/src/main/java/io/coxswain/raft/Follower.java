@@ -5,8 +5,9 @@ import java.util.List;
 
 /// The follower role: replicates the leader's log, or waits for a leader to be elected.
 final class Follower implements Role {
-  /// A deferred pre-vote is kept for this long even if the leader is heard from. Members detect a
-  /// crash a few milliseconds apart, and a heartbeat may still have been in flight.
+  /// How long a deferred pre-vote request is kept despite new messages from the leader. The leader
+  /// may have crashed nonetheless: members detect a crash a few milliseconds apart, and its last
+  /// heartbeat may still have been in flight.
   private static final long HOLD_NANOS = 200_000_000;
 
   /// When the leader is known to be down, members campaign this far apart. This gives the previous
@@ -33,13 +34,13 @@ final class Follower implements Role {
 
   private int rank = RANK_UNKNOWN;
 
-  /// The timeout of the candidate that this member voted for. This member waits at least as long.
-  /// Only the new leader's heartbeat resets it, because an append does not carry the leader's
-  /// timeout.
+  /// The election timeout of the candidate that this member voted for, which is a lower bound for
+  /// this member's own timeout. The new leader's first heartbeat resets this field. An append does
+  /// not, because it does not carry the leader's timeout.
   private long candidateTimeoutNanos;
 
-  /// Whether to campaign at once, because a candidate with a staler log asked for a vote after the
-  /// leader was down or silent for an election timeout.
+  /// Whether to campaign at once. It is set when a candidate with a less up-to-date log requests a
+  /// vote while the leader is down or has been silent for an election timeout.
   private boolean campaignNow;
 
   private final List<HeldPreVote> preVotes = new ArrayList<>();

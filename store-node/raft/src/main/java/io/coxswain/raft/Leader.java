@@ -267,8 +267,8 @@ final class Leader implements Role {
     peers.all().forEach(peer -> peer.markAwaitingCommit(core.log.commit()));
     readQuorum.clear();
     if (gate.lastCommitLeftOneVoter()) {
-      // The other voter exits when it learns of this commit. If a crash made this member forget
-      // the commit, it would wait for that member's vote forever.
+      // Fsync the commit index after removing one of two voters. The removed voter exits, so if
+      // this member lost the commit in a crash, it would wait for that voter's vote forever.
       core.log.persistQueue().requestCommitSync();
     }
     for (Peer removed : peers.syncWithMembership()) {

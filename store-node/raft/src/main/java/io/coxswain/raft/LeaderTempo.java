@@ -12,8 +12,9 @@ final class LeaderTempo {
   private long heartbeatNanos;
   private long electionNanos;
 
-  /// The timeout of the election that this leader won. It is a lower bound of [#effectiveTimeoutNanos()]
-  /// until a quorum responds fast enough for the replicated election timeout, and 0 after that.
+  /// The election timeout, including backoff, with which this leader won its election. It is a
+  /// lower bound for [#effectiveTimeoutNanos()]. It is reset to 0 once a quorum responds fast
+  /// enough for the replicated election timeout.
   private long retryNanos;
 
   /// Recent worst round trip to a quorum.
@@ -63,7 +64,8 @@ final class LeaderTempo {
         current.jitterNanos());
   }
 
-  /// Applies the immediately safe parts of a committed timing change.
+  /// Applies a shorter heartbeat interval or a longer election timeout from a committed timing
+  /// change. Both are safe before the voters have acknowledged the change.
   void onTimingChanged() {
     Timing current = core.timing.current();
     heartbeatNanos = Math.min(heartbeatNanos, current.heartbeatNanos());

@@ -105,8 +105,8 @@ public sealed interface Message {
       return new AppendReply(from, to, term, index, false, 0, 0);
     }
 
-    /// The logs do not match at `index`. They may match at `hintIndex`, where the follower has
-    /// `hintTerm`.
+    /// Creates a rejection: the logs do not match at `index`. They may match at `hintIndex`, where
+    /// the follower's entry has `hintTerm`.
     public static AppendReply rejected(
         long from, long to, long term, long index, long hintIndex, long hintTerm) {
       return new AppendReply(from, to, term, index, true, hintIndex, hintTerm);

@@ -25,8 +25,8 @@ final class Peer {
   /// heartbeat interval.
   private long appendNanos;
 
-  /// The highest index whose commit a request on the peer is waiting for. The leader announces that
-  /// commit without delay.
+  /// The highest index that a request on this peer needs to see committed. The leader sends the
+  /// peer that commit index without delay.
   private long awaitedIndex;
 
   Peer(long id, Progress progress, long nowNanos) {

@@ -14,8 +14,7 @@ final class PersistQueue {
     final long term;
     final long vote;
 
-    /// The index up to which the current log is durable once this batch is. Truncating the log
-    /// lowers it.
+    /// The last log index that this batch makes durable. Truncating the log lowers this index.
     long lastIndex;
 
     Batch(long sequence, long lastIndex, long term, long vote) {

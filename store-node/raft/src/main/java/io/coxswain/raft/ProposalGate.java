@@ -70,8 +70,8 @@ final class ProposalGate {
           case Payload.Retiming retiming -> timingRefusal(retiming.timing());
           case Payload.Empty _, Payload.Command _ -> commandRefusal();
         };
-    // Accept any batch if nothing is uncommitted, or one larger than the limit could never be
-    // appended.
+    // Ignore the size limit while all entries are committed. Otherwise a batch that is larger than
+    // the limit could never be appended.
     boolean full =
         uncommittedBytes > 0 && uncommittedBytes + sizeBytes(payloads) > uncommittedBytesMax();
     return refusal.isEmpty() && (full || core.log.isFull()) ? Optional.of(Reason.FULL) : refusal;

@@ -2,8 +2,8 @@ package io.coxswain.raft;
 
 import static java.util.Objects.requireNonNull;
 
-/// Result of a proposal. Accepted isn't committed: the entries may still be overwritten by the
-/// entries of a later term.
+/// The result of a proposal. An accepted proposal is not yet committed: a later leader may still
+/// overwrite its entries.
 public sealed interface ProposalResult {
   /// The batch was appended to the leader's log in `term`, starting at `firstIndex`.
   record Accepted(long term, long firstIndex, int count) implements ProposalResult {}
@@ -11,7 +11,7 @@ public sealed interface ProposalResult {
   /// The batch was forwarded to `leader`, which accepts it only while it leads `term`.
   record Forwarded(long leader, long term) implements ProposalResult {}
 
-  /// Nothing was appended and nothing will be.
+  /// The proposal was rejected, and its entries will never be appended.
   record Refused(Reason reason) implements ProposalResult {
     public Refused {
       requireNonNull(reason, "reason is null");

@@ -24,7 +24,7 @@ final class RaftLog {
   /// The last index that the state machine has reported as applied.
   private long applied;
 
-  /// The first index not yet delivered for writing.
+  /// The index of the first entry that no [Ready] has passed to the caller for writing yet.
   private long unwritten;
 
   /// The bytes delivered for applying but not yet reported as applied.
@@ -164,7 +164,8 @@ final class RaftLog {
     return entries.bytesInMemory();
   }
 
-  /// Whether unpersisted entries exceed the memory limit. They can be evicted after the next fsync.
+  /// Whether the entries that are not on disk yet exceed the memory limit. Such entries cannot be
+  /// evicted until they are fsynced.
   boolean isFull() {
     return entries.bytesInMemory() > tailBytesMax;
   }

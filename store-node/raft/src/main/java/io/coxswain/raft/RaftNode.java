@@ -105,8 +105,8 @@ public final class RaftNode {
     return core.role() instanceof Leader leader ? leader.peers.quorumContactGapNanos() : 0;
   }
 
-  /// Detects lost entries. Returns an index that a leader's heartbeat showed this member to have
-  /// acknowledged, but that was missing from the local log. Returns 0 if that has not happened.
+  /// Returns the index of an entry that this member acknowledged but then lost from its log, or 0
+  /// if none is known. The commit index in a leader's heartbeat reveals such a loss.
   public long lostIndex() {
     return core.lostIndex;
   }

@@ -16,7 +16,7 @@ final class ReadQuorum {
   private long askedRound;
   private long deadlineNanos = Deadline.NEVER;
 
-  /// Records that `voters` and the leader have confirmed `round` for some reads.
+  /// Records that `voters` have acknowledged the heartbeat `round`, which completed pending reads.
   void onConfirmed(long round, List<Peer> voters, long sentNanos, long nowNanos) {
     fastest = nowNanos - sentNanos < WAIT_NANOS ? voters : List.of();
     confirmedNanos = nowNanos;

@@ -15,8 +15,8 @@ final class ReadRounds {
   /// rounds run one at a time and batch many reads.
   private static final long SPACING_NANOS_MIN = 5_000_000;
 
-  /// On a high-latency network, a read waits at most a round trip divided by this number for its
-  /// round to begin.
+  /// How many overlapping heartbeat rounds may start per round trip on a high-latency network. This
+  /// bounds the time that a read waits for its round to start.
   private static final int ROUNDS_PER_ROUND_TRIP = 16;
 
   /// A read, where `from` is this member or the follower that forwarded it.

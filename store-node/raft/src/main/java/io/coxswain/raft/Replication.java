@@ -100,8 +100,8 @@ final class Replication {
     if (!reply.rejected()) {
       return progress.onAccepted(reply.index(), core.log.firstIndex());
     }
-    // The follower's hint skips its entries with a term above the leader's. Likewise, skip the
-    // leader's entries with a term above the hint's.
+    // To find where the logs match, the follower has skipped its entries whose term is too high. Do
+    // the same in the leader's log: skip the entries with a term above `hintTerm`.
     long hint = Math.clamp(reply.hintIndex(), 0, core.log.lastIndex());
     progress.onRejected(reply.index(), core.log.findConflictByTerm(hint, reply.hintTerm()));
     return false;

@@ -43,7 +43,8 @@ sealed interface Role permits Follower, Candidacy, Leader {
   /// Called when a batch has been persisted.
   default void onPersisted() {}
 
-  /// Called when evicted entries have been read back. They are available only in this turn.
+  /// Called when evicted entries have been read back from disk. They stay available only until the
+  /// next [Ready].
   default void onEntriesRead() {}
 
   /// Called when the commit index advances, with the size of the newly committed entries.
@@ -55,8 +56,9 @@ sealed interface Role permits Follower, Candidacy, Leader {
   /// Called when a timing change takes effect.
   default void onTimingChanged() {}
 
-  /// Handles a snapshot from the leader of an earlier term. It holds only committed state, so it is
-  /// valid. If it were rejected, a transfer that outlasts each leader could never succeed.
+  /// Handles a snapshot from the leader of an earlier term. The snapshot is valid because it holds
+  /// only committed state. If it were rejected, a follower could never catch up while snapshot
+  /// transfers take longer than a term lasts.
   default void onSnapshotFromOldTerm(Message.InstallSnapshot offer) {}
 
   /// Called when a snapshot at `index` has replaced the log and the state.
@@ -74,7 +76,7 @@ sealed interface Role permits Follower, Candidacy, Leader {
     return false;
   }
 
-  /// Sends the messages that were batched during this turn.
+  /// Sends the messages that were batched since the last [Ready].
   default void flush() {}
 
   /// Called before the member leaves this role, which must drop its pending reads.

@@ -21,7 +21,8 @@ public record TimingHistory(Timing current, Timing previous) {
     return new TimingHistory(only, only);
   }
 
-  /// The history after `next` took effect; unchanged when `next` isn't the epoch that follows.
+  /// Returns the history with `next` as the current timing. The history is unchanged unless the
+  /// epoch of `next` directly follows the current one.
   public TimingHistory advance(Timing next) {
     return next.epoch() == current.epoch() + 1 ? new TimingHistory(next, current) : this;
   }

@@ -63,7 +63,7 @@ final class TimingState {
     return quorumWaitNanos;
   }
 
-  /// The newest epoch whose election timeout this member observes.
+  /// The newest timing epoch that this member has adopted, from its log or from a heartbeat.
   long adoptedEpoch() {
     return Math.max(current().epoch(), heardEpoch);
   }

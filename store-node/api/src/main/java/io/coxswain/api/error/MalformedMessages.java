@@ -40,8 +40,8 @@ public final class MalformedMessages {
                 strict.getResponseMarshaller())
             .build(),
         (call, headers) -> {
-          // The wrapped handler may respond to the call, or close it, while it is being rejected
-          // here.
+          // Both the wrapped handler and the rejection of a malformed message may close the call.
+          // The handler may also respond after the rejection.
           ClosedOnce<Q, R> once = new ClosedOnce<>(call);
           return new Refusing<>(
               once,

@@ -46,7 +46,8 @@ public final class NoProxy {
     }
   }
 
-  /// `example.com` includes its subdomains. `.example.com` and `*.example.com` are only the subdomains.
+  /// Whether `host` matches `domain`. `example.com` matches itself and its subdomains, while
+  /// `.example.com` and `*.example.com` match only the subdomains.
   private static boolean isInDomain(String host, String domain) {
     String suffix = domain.startsWith("*.") ? domain.substring(1) : domain;
     return suffix.startsWith(".")

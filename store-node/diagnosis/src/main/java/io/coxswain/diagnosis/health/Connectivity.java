@@ -91,10 +91,12 @@ public record Connectivity(
 
   /// Whether there is a leader that reaches a quorum and commits entries.
   ///
-  /// A link in state `LATE` does not count towards the quorum. So when a leader fails, each
-  /// follower learns that the others have lost the leader too before its own link counts as broken.
-  /// A leader of an older release sends no report, and counts as working while this member's link
-  /// to it is up.
+  /// Only links in state `UP` count. When a leader fails, its links become `LATE` before they count
+  /// as broken. Each follower therefore sees that the whole cluster has lost the leader before it
+  /// could blame its own link.
+  ///
+  /// A leader of an older release sends no report. It counts as working while this member's link to
+  /// it is up.
   boolean hasWorkingLeader() {
     long leader = leader();
     return leader != 0

@@ -167,7 +167,7 @@ public final class Progress {
     pendingSnapshot = 0;
     inflights.clear();
     if (newState == ProgressState.REPLICATE) {
-      // Keep sentCommit, because the accepted append carried it.
+      // Keep sentCommit: the follower has received that commit index in the append it accepted.
       next = match + 1;
     } else {
       sentCommit = 0;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /// Restricts access from web browsers: `--cors` for cross-origin requests, and `--host-whitelist`
 /// against DNS rebinding. A list that is empty or contains `*` allows everything.
 public record BrowserAccess(List<String> origins, List<String> hosts) {
-  /// etcd's default.
+  /// Allows every origin and host, which is etcd's default.
   public static final BrowserAccess ANY = new BrowserAccess(List.of("*"), List.of("*"));
 
   private static final Pattern PORT_AND_BRACKETS = Pattern.compile(":[0-9]*$|[\\[\\]]");

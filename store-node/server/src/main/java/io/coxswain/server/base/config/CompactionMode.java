@@ -11,7 +11,7 @@ public sealed interface CompactionMode {
   /// Nothing is compacted automatically.
   record Off() implements CompactionMode {}
 
-  /// Keeps what was written during `retention`, at least [#RETENTION_MIN].
+  /// Keeps the revisions of the last `retention` period, which must be at least [#RETENTION_MIN].
   record Periodic(Duration retention) implements CompactionMode {
     /// The shortest retention. The compactor wakes up ten times per retention period.
     public static final Duration RETENTION_MIN = Duration.ofMillis(10);

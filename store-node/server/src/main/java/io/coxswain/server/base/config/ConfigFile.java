@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /// etcd's YAML (or JSON) configuration file: the flags' names as keys, durations as nanoseconds or text.
 final class ConfigFile {
-  /// The exponent is limited to two digits, because the number is expanded to plain notation.
+  /// Matches a floating-point number. The exponent is limited to two digits, because the number is
+  /// later written out in full.
   private static final Pattern FLOAT =
       Pattern.compile("[-+]?[0-9]+(\\.[0-9]*([eE][-+]?[0-9]{1,2})?|[eE][-+]?[0-9]{1,2})");
 

@@ -14,7 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// How to reach the service of etcd's v3 discovery. A path or user that is not set is empty.
+/// The connection settings for etcd's v3 discovery service. An unset file path or user name is
+/// empty.
 public record DiscoverySettings(
     List<URI> endpoints,
     Duration requestTimeout,
@@ -78,7 +79,7 @@ public record DiscoverySettings(
     return urls;
   }
 
-  /// Leaves out the password.
+  /// Describes the settings without the password.
   @Override
   public String toString() {
     return endpoints.toString();

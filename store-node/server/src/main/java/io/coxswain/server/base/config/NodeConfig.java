@@ -160,7 +160,8 @@ public record NodeConfig(
       int maxLearners,
       boolean strictReconfigCheck,
       long snapshotBytesPerSecond) {
-    /// At a lower rate, a large snapshot would be outdated by the time it arrives.
+    /// The lowest allowed rate limit for snapshot transfers. At a lower rate, a large snapshot
+    /// would be outdated by the time it arrives.
     static final long SNAPSHOT_BYTES_PER_SECOND_MIN = 1 << 20;
 
     /// etcd's default quota, 2 GiB.

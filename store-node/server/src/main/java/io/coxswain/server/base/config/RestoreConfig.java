@@ -45,12 +45,12 @@ public record RestoreConfig(
     LOCK_AND_OFF
   }
 
-  /// The kind of cluster that the new one follows.
+  /// The kind of source cluster that the restored cluster replicates from.
   public enum Follows {
     NONE,
-    /// `--importing`.
+    /// An etcd cluster that is being imported (`--importing`).
     ETCD,
-    /// `--standby`.
+    /// The primary cluster of a standby (`--standby`).
     PRIMARY
   }
 

@@ -81,7 +81,8 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
       return fromFile.toSettings();
     }
     addEnvironment(environment, flags);
-    // A configuration file is exempt from this check, and keeps the default advertise URLs.
+    // This check applies only to flags and environment variables. A configuration file may set the
+    // listen URLs and keep the default advertise URLs.
     if (flags.has(Flag.LISTEN_CLIENT_URLS.key()) && !flags.has(Flag.ADVERTISE_CLIENT_URLS.key())) {
       throw new ConfigRefused(
           "--advertise-client-urls is required when --listen-client-urls is set explicitly");
@@ -101,8 +102,8 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
           if (into.has(key)) {
             into.warn("the variable %s is shadowed by --%s".formatted(name, key));
           } else if (!Collector.isKnown(key)) {
-            // A Kubernetes Service called "etcd" puts ETCD_SERVICE_HOST and its like into every
-            // pod.
+            // Only warn, because a Kubernetes Service named "etcd" adds variables such as
+            // ETCD_SERVICE_HOST to every pod.
             into.warn("the variable %s is not known and is ignored".formatted(name));
           } else {
             into.put(key, value, name);

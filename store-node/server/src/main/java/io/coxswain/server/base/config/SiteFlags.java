@@ -14,7 +14,7 @@ final class SiteFlags {
 
   private SiteFlags() {}
 
-  /// Returns the default instance for a member without a site.
+  /// Parses the member's site. Returns the default `Site` instance if `--site` is not set.
   static Site read(Settings settings, List<URI> listenPeerUrls) {
     String name = settings.get(Flag.SITE);
     Site.Role role = role(settings);
@@ -53,7 +53,7 @@ final class SiteFlags {
   }
 
   private static boolean isLoopback(String host) {
-    // The URL was checked to hold an IP address or localhost.
+    // Comparing strings is enough: a listen URL's host is always an IP address or localhost.
     return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
   }
 }

@@ -139,8 +139,8 @@ final class TlsFlags {
     return Optional.of(new SelfSigned(hosts, Integer.parseInt(years)));
   }
 
-  /// Settings for a self-signed certificate. As in etcd, the side's other certificate flags are
-  /// ignored.
+  /// Returns the client or peer TLS settings for a self-signed certificate. As in etcd, the other
+  /// certificate flags for those connections are ignored.
   private TlsSettings selfSigned(String side, SelfSigned selfSigned) {
     String directory = "%s/fixtures/%s/".formatted(dataDir, side);
     return new TlsSettings(

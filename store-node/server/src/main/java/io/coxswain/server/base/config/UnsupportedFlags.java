@@ -201,7 +201,8 @@ final class UnsupportedFlags {
             "certificates are always verified; set --discovery-cacert", List.of("false")));
   }
 
-  /// Flags of etcd 3.5, which configurations often set to their defaults.
+  /// Adds the v2 API and proxy flags of etcd 3.5. Existing configurations often set them to their
+  /// default values.
   private static void addV2Flags(Map<String, FlagHandling> table) {
     refuse(
         table,

@@ -18,7 +18,7 @@ final class UrlList {
   private static final Pattern ADDRESS =
       Pattern.compile("localhost|\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-zA-Z:.%]*");
 
-  /// Linux's `sun_path` without its final zero.
+  /// The longest Unix socket path: the size of Linux's `sun_path` without the terminating NUL.
   private static final int SOCKET_PATH_BYTES_MAX = 107;
 
   private UrlList() {}

@@ -27,7 +27,7 @@ final class YamlText {
   private static final int CHARS_MAX = 1 << 20;
   private static final int DEPTH_MAX = 100;
 
-  // These count the document with its aliases expanded.
+  // The number of values, the characters and the nesting depth so far, with aliases expanded.
   private int values;
   private long chars;
   private int depth;

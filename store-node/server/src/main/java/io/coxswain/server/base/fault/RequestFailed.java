@@ -30,8 +30,8 @@ public final class RequestFailed extends RuntimeException {
     }
   }
 
-  /// Creates a rejection that etcd has no error for, from the closest etcd error followed by advice
-  /// to the client.
+  /// Creates a rejection for a case that has no etcd error. Its message is the text of the closest
+  /// etcd error, followed by `advice`.
   public static RequestFailed withAdvice(WireError closest, String advice) {
     return new RequestFailed(closest, closest.text() + ": " + advice);
   }

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSession;
 public final class NegotiationEvent {
   private ProtocolNegotiationEvent held = InternalProtocolNegotiationEvent.getDefault();
 
-  /// Holds the event if it is gRPC's, and passes any other on.
+  /// Holds back gRPC's protocol negotiation event, and passes any other event to the next handler.
   public void holdOrPass(ChannelHandlerContext context, Object event) {
     if (event instanceof ProtocolNegotiationEvent negotiation) {
       held = negotiation;

@@ -35,7 +35,7 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
     return new KeyRange(key, Optional.of(successor(key)));
   }
 
-  /// The next greater key.
+  /// Returns the smallest key that is greater than `key`.
   public static ByteString successor(ByteString key) {
     return key.concat(ZERO_BYTE);
   }
@@ -52,12 +52,12 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
     return new KeyRange(prefix, Optional.empty());
   }
 
-  /// The rest of this range after one of its keys.
+  /// Returns the part of this range after `key`, which must be in the range.
   public KeyRange after(byte[] key) {
     return startingAt(Arrays.copyOf(key, key.length + 1));
   }
 
-  /// The rest of this range from one of its keys on.
+  /// Returns the part of this range that starts at `key`, which must be in the range.
   public KeyRange startingAt(byte[] key) {
     return new KeyRange(ByteString.copyFrom(key), to);
   }

@@ -40,12 +40,13 @@ public final class KeyRangeSet {
     return Optional.ofNullable(ranges.rangeContaining(new Key(key))).map(KeyRangeSet::toKeyRange);
   }
 
-  /// Whether the set holds every key of a range. For an empty range it must hold the first key.
+  /// Whether this set contains every key of `range`. An empty range counts as covered only if the
+  /// set contains its start key.
   public boolean covers(KeyRange range) {
     return range.isEmpty() ? contains(range.from()) : ranges.encloses(toGuavaRange(range));
   }
 
-  /// The parts of this set that lie in a range, which must not be empty. They do not overlap.
+  /// Returns the disjoint parts of this set that lie in `range`. The range must not be empty.
   public List<KeyRange> intersection(KeyRange range) {
     return ranges.subRangeSet(toGuavaRange(range)).asRanges().stream()
         .map(KeyRangeSet::toKeyRange)

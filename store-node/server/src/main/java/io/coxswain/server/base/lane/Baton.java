@@ -36,9 +36,10 @@ final class Baton {
     holder.set(Holder.NOBODY);
   }
 
-  /// Acquires the baton for the lane's thread.
+  /// Acquires the right to run the lane for the lane's own thread.
   ///
-  /// @return false if a guest is running a turn. The guest wakes the thread when it finishes.
+  /// @return false if a producer thread is running the lane. That producer wakes the lane's thread
+  ///     when it finishes.
   boolean tryAcquireForLaneThread() {
     while (true) {
       switch (holder.get()) {
@@ -55,31 +56,33 @@ final class Baton {
     }
   }
 
-  /// Gives a free baton to the sleeping thread. If this returns true, the caller must wake the
-  /// thread.
+  /// Gives the right to run the lane to its sleeping thread, if no thread holds or has reserved
+  /// that right. If this returns true, the caller must wake the lane's thread.
   boolean tryPassToLaneThread() {
     return transition(Holder.NOBODY, Holder.THREAD);
   }
 
-  /// Reserves a free baton for the caller, which must call [#claimReserved()] soon. Until then, other
-  /// producers only need to queue their ordinary events.
+  /// Reserves the right to run the lane, if it is free. The caller must then call
+  /// [#claimReserved()] soon. Until then, other producers only need to queue their non-urgent
+  /// events.
   boolean tryReserve() {
     return transition(Holder.NOBODY, Holder.PROMISED);
   }
 
-  /// Acquires a reserved baton as a guest. Returns false if another thread took it first.
+  /// Lets the producer thread that called [#tryReserve()] run the lane. Returns false if another
+  /// thread has taken over the reservation.
   boolean claimReserved() {
     return transition(Holder.PROMISED, Holder.GUEST);
   }
 
-  /// Acquires the baton as a guest. Returns false if another thread is running the lane.
+  /// Lets the calling producer thread run the lane. Returns false if another thread is running it.
   boolean tryAcquire() {
     return transition(Holder.NOBODY, Holder.GUEST) || claimReserved();
   }
 
-  /// Releases the baton after a guest's turn.
+  /// Releases the right to run the lane after a producer thread has run it.
   ///
-  /// @return true if the baton went to the lane's waiting thread, which the caller must wake
+  /// @return true if the right went to the lane's own waiting thread, which the caller must wake
   boolean release() {
     if (transition(Holder.GUEST, Holder.NOBODY)) {
       return false;

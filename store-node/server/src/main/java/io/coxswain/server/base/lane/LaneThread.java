@@ -20,14 +20,15 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   private final String name;
   private final Baton baton = new Baton();
 
-  /// A placeholder until the lane starts. It never runs, because the unstarted thread holds the
-  /// baton.
+  /// The lane, or a no-op placeholder before `start`. The placeholder never runs, because until
+  /// then the [Baton] belongs to the lane's unstarted thread.
   private Lane<E> lane = _ -> {};
 
   /// When the sleeping thread will wake by itself.
   private volatile long wakeAtNanos = Long.MAX_VALUE;
 
-  /// Whether an event was ever deferred. Such a lane gets a last turn when it is stopped.
+  /// Whether `offerDeferred` was ever called. If so, the lane runs one more turn when it is
+  /// stopped, to handle events that are still queued.
   private volatile boolean hasDeferred;
 
   private volatile boolean stopped;
@@ -172,7 +173,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     try {
       turns.run();
     } catch (Throwable thrown) {
-      // Set before `stopped`, so that a thread whose offer is rejected sees the cause.
+      // Set `failure` before `stopped`, so that a thread whose event is rejected sees the cause.
       failure = thrown;
       stopped = true;
       uncaught.onFailure(name, thrown);
@@ -214,7 +215,8 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
     wakeAtNanos = deadline;
     baton.releaseBeforeSleep();
-    // A producer that offers after this check finds the baton free, so no event is missed.
+    // No event is missed: the baton is already released, so a producer that adds an event after
+    // this check wakes this thread or runs the lane itself.
     if (!stopped && !hasEvents()) {
       if (deadline == Long.MAX_VALUE) {
         LockSupport.park(this);

@@ -1,6 +1,7 @@
 package io.coxswain.server.base.lane;
 
-/// Opens lanes: threads in production, one seeded scheduler in the simulation.
+/// Creates and runs [Lane] actors. In production each lane has a thread. In the simulation, one
+/// seeded scheduler runs them all.
 public interface Lanes extends AutoCloseable {
 
   /// Creates the mailbox of a lane that is started later. This lets lanes that send events to each

@@ -63,9 +63,10 @@ public final class ThreadLanes implements Lanes {
     return threads.stream().anyMatch(LaneThread::hasFailed);
   }
 
-  /// Stops the lanes, newest first, because a lane is opened after those that it sends events to.
-  /// It may be called on a lane's own thread, which is then not joined, but not in a turn that runs
-  /// on a caller's thread.
+  /// Stops the lanes, newest first, so that each stops before the lanes that it sends events to.
+  ///
+  /// A lane may call this on its own thread, and that thread is then not joined. A lane must not
+  /// call this while it runs on a producer's thread.
   @Override
   public void close() {
     List<LaneThread<?>> stopping;

@@ -11,7 +11,7 @@ public enum MetricType {
   GAUGE,
   COUNTER,
 
-  /// A few counters of etcd lack the suffix `_total` that the text format's rules demand.
+  /// A counter whose name, as in etcd, lacks the `_total` suffix that Prometheus expects.
   COUNTER_WITHOUT_SUFFIX,
   DISK_SECONDS(0.001, 14),
   ROUND_TRIP_SECONDS(0.0001, 16),
@@ -23,7 +23,7 @@ public enum MetricType {
   COMPACTION_MILLISECONDS(100, 14),
   TTL_SECONDS(1, 24),
 
-  /// The defaults of Prometheus' Go client.
+  /// A histogram with the default buckets of the Prometheus Go client.
   CALL_SECONDS(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10);
 
   private static final double FACTOR = 2;

@@ -61,7 +61,8 @@ final class ProcessFigures {
     }
   }
 
-  /// Reads a column of the two `IpExt` lines, which hold the column names and the values.
+  /// Reads a byte counter from the kernel's `IpExt` network statistics, which have one line of
+  /// column names and one line of values.
   private static OptionalDouble readNetworkBytes(String column) {
     try (var lines = Files.lines(NETWORK)) {
       List<List<String>> table =

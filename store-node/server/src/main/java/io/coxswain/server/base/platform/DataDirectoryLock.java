@@ -36,9 +36,9 @@ public final class DataDirectoryLock implements Closeable {
     return lock(directory, open(directory), false);
   }
 
-  /// Takes the lock of a file that another program locks while it uses the directory.
+  /// Locks `file`, which another program uses as its lock file for the directory.
   ///
-  /// @throws StoreFault `DATA_DIR_IN_USE` if another process has it
+  /// @throws StoreFault `DATA_DIR_IN_USE` if another process holds the lock
   public static DataDirectoryLock acquireFile(Path directory, String file) throws IOException {
     return lock(directory, FileChannel.open(directory.resolve(file), WRITE), false);
   }
@@ -98,7 +98,8 @@ public final class DataDirectoryLock implements Closeable {
         directory,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     if (madeByOthers) {
-      return; // a mount point below a directory that this process may not open
+      // Skip the fsync: the directory is a mount point whose parent this process may not open.
+      return;
     }
     try (FileChannel names = FileChannel.open(parent, READ)) {
       names.force(true);

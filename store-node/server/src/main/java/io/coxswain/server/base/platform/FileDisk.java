@@ -41,7 +41,8 @@ public final class FileDisk implements Disk {
   private final Path root;
   private final FileShrinker shrinker = new FileShrinker(new BackgroundThreads());
 
-  /// Cached, because the lookup reads the mount table. Its sizes are still queried on every call.
+  /// The directory's file system, cached because finding it reads the mount table. Its free space
+  /// and capacity are not cached.
   private volatile @Nullable FileStore fileSystem;
 
   /// @param root an existing directory

@@ -24,7 +24,8 @@ final class FileShrinker {
   /// deleted files cannot accumulate on a slow disk.
   private final Semaphore shrinkPermit = new Semaphore(1);
 
-  /// Removes a file's name durably. Otherwise a power loss could bring back the truncated file.
+  /// Unlinks a file durably before it is truncated. Otherwise the file could reappear, truncated,
+  /// after a power loss.
   interface Unlink {
     void run() throws IOException;
   }

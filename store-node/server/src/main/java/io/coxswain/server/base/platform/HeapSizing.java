@@ -9,8 +9,8 @@ public enum HeapSizing {
   /// Leaves room for the largest young generation, so that collection pauses are rare. It overrides [#TIGHT].
   ROOMY,
 
-  /// Returns free heap to the kernel. With even less free heap, every young collection would start
-  /// a marking cycle.
+  /// Keeps little heap free, and returns the rest to the kernel. The ratios are not lower because
+  /// every young collection would then start a marking cycle.
   TIGHT;
 
   private static final String MIN_FREE = "MinHeapFreeRatio";
@@ -19,8 +19,8 @@ public enum HeapSizing {
   private static final String CONFIGURED_MAX = Jvm.options().getVMOption(MAX_FREE).getValue();
   private static final Set<HeapSizing> ACTIVE = EnumSet.noneOf(HeapSizing.class);
 
-  /// The high `MinHeapFreeRatio` applies only below this heap size. G1 counts garbage as used, so
-  /// the heap would otherwise grow at every cycle.
+  /// The heap size below which [#ROOMY] sets a high `MinHeapFreeRatio`. G1 counts garbage as used
+  /// memory, so without this limit the heap would grow at every marking cycle.
   private static final long ROOMY_BYTES = 320L << 20;
 
   /// Turns this mode on or off. Call it periodically while [#ROOMY] is active, because its ratios
@@ -42,7 +42,8 @@ public enum HeapSizing {
     }
   }
 
-  /// Lowers the minimum first, because the JVM rejects a minimum above the maximum.
+  /// Sets both free-heap ratios. The minimum is set to 0 first, because the JVM rejects a minimum
+  /// above the maximum.
   private static void setFreePercent(String min, String max) {
     Jvm.options().setVMOption(MIN_FREE, "0");
     Jvm.options().setVMOption(MAX_FREE, max);

@@ -20,8 +20,11 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Verifies the other side's certificate: its chain as the JDK does, then revocation and allowed names as etcd does, for incoming and outgoing
-/// connections (`client/pkg/transport/listener.go`). Every change of a file makes new contexts, so no earlier session is resumed.
+/// Verifies the remote certificate of an incoming or outgoing connection.
+///
+/// The JDK checks the chain. This class then checks revocation and the allowed names as etcd does
+/// (`client/pkg/transport/listener.go`). A change to any TLS file creates new TLS contexts, so a
+/// session that was verified with the old files cannot be resumed.
 final class CertificateVerifier extends X509ExtendedTrustManager {
   private final TlsSide side;
   private final TlsSettings settings;
@@ -70,8 +73,8 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
           try {
             jdk.checkServerTrusted(chain, authType, engine);
           } catch (CertificateException _) {
-            // With the engine, the JDK also checks the host name, and limits the signatures of CAs
-            // to those that BoringSSL offers.
+            // Retry without the engine, which makes the JDK reject CA signature algorithms that
+            // BoringSSL does not offer. The JDK then skips the host name check, so do that here.
             jdk.checkServerTrusted(chain, authType);
             if (!HostNames.coversHost(chain[0], engine.getPeerHost())) {
               throw new Rejection(causes.hostNameFailure(engine.getPeerHost()));
@@ -143,7 +146,8 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     }
   }
 
-  /// Includes invalid CAs, so that their clients present a certificate and the log can name the cause.
+  /// Returns all trusted CAs, even those outside their validity period. A client of such a CA then
+  /// still presents its certificate, so the log can say why it was rejected.
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return Stream.concat(authorities.valid().stream(), authorities.invalid().stream())

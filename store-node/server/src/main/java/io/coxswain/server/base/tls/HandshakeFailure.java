@@ -75,7 +75,7 @@ record HandshakeFailure(
         "connect with an https:// URL");
   }
 
-  /// Whether TLS is among the causes, as opposed to the network or a member that stops.
+  /// Whether a TLS error caused the failure, and not a network error or a member's shutdown.
   static boolean isCausedByTls(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()
         .anyMatch(
@@ -138,7 +138,8 @@ record HandshakeFailure(
             "see the other side's log");
   }
 
-  /// Some clients close the connection without an alert when they reject a certificate.
+  /// Describes a handshake in which the other side closed the connection. Some clients do that
+  /// instead of sending an alert when they reject a certificate.
   private static HandshakeFailure closedByPeer(X509Certificate own) {
     return new HandshakeFailure(
         Kind.ABORTED,

@@ -17,7 +17,7 @@ final class HandshakeLog {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeLog.class);
   private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
-  /// Bounds the lines per minute for one cause, however many hosts fail.
+  /// The most hosts that are logged per minute for one cause of failure.
   private static final int HOSTS_MAX = 32;
 
   /// Limits the logged text, because it quotes untrusted certificates.
@@ -46,7 +46,7 @@ final class HandshakeLog {
     if (!tryAcquireLogPermit(new Cause(message, failure.kind()), peer)) {
       return;
     }
-    // Clients that exit and port scanners are no reason for a warning.
+    // Log aborted and plaintext connections at INFO: exiting clients and port scanners cause them.
     boolean ordinary = failure.kind() == Kind.ABORTED || failure.kind() == Kind.PLAINTEXT;
     LoggingEventBuilder line =
         LOG.atLevel(ordinary ? Level.INFO : Level.WARN)

@@ -97,8 +97,8 @@ final class IssuerRules {
       throw invalidChainError(
           presented, "the chain is longer than the path length of its root CA allows");
     }
-    // The JDK applies name constraints only for CAs inside the path. The root can be included only
-    // if it is its own issuer.
+    // The JDK ignores a trust anchor's name constraints, so validate again with the root CA as part
+    // of the path. That works only if the root CA is its own issuer.
     if (root.getExtensionValue(NAME_CONSTRAINTS) != null
         && root.getIssuerX500Principal().equals(root.getSubjectX500Principal())) {
       PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(root, null)));

@@ -33,8 +33,12 @@ record Material(
     T read(String path) throws IOException;
   }
 
-  /// @param verified pairs whose keys are known to match. The check signs and verifies, which is too slow to repeat for unchanged files
-  /// @throws IOException if a file can't be used, which may also mean that it is being replaced. The message names its flag
+  /// Reads and validates the TLS files.
+  ///
+  /// @param verified certificates that are already known to match their private keys. They are not
+  ///     checked again, because the check needs a slow test signature.
+  /// @throws IOException if a file is unusable, possibly because it is being replaced. The message
+  ///     names the file's flag.
   static Material read(
       TlsSide side, TlsSettings settings, PemFiles files, List<ChainAndKey> verified)
       throws IOException {
@@ -95,7 +99,7 @@ record Material(
     }
   }
 
-  /// Whether a key in the files suggests that handshakes will need the JDK's TLS.
+  /// Whether any certificate has a key type that only the JDK's TLS provider supports.
   boolean needsJdk() {
     return Stream.of(own.chain, outgoing.chain, authorities)
         .flatMap(List::stream)

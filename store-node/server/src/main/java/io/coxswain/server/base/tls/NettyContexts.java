@@ -20,8 +20,9 @@ import javax.net.ssl.SSLException;
 ///     ALPN
 record NettyContexts(
     SslContext serverContext, SslContext http1ServerContext, SslContext clientContext) {
-  /// Netty passes the key through a key store in memory. The default type, PKCS #12, runs 10,000 rounds of PBKDF2 to encrypt it with an
-  /// empty password and again to decrypt it, for each context.
+  /// The type of the in-memory key store in which Netty puts the private key. The default, PKCS
+  /// #12, is slow: for each context it runs 10,000 PBKDF2 rounds to encrypt the key with an empty
+  /// password, and as many to decrypt it.
   private static final String KEY_STORE_TYPE = "JKS";
 
   static NettyContexts of(

@@ -13,7 +13,7 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// Reads certificates, keys and revocation lists as Go programs and their tools write them.
+/// Reads certificates, keys and revocation lists in the file formats that Go programs use.
 public record PemFiles(HostFiles files) {
   /// All certificates of a file, in their order.
   public List<X509Certificate> certificates(String path) throws IOException {

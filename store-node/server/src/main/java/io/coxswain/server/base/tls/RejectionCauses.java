@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Explains why the JDK rejected a certificate chain. The JDK reports most causes as "unable to
-/// find valid certification path".
+/// A certificate chain that the remote side presented. It can explain why the JDK rejected the
+/// chain, since the JDK reports most causes as "unable to find valid certification path".
 ///
 /// @param chain the chain as the other side sent it
 /// @param usage whether it was presented as a client or a server certificate
