@@ -41,8 +41,10 @@ public final class TlsContexts {
   private Instant warned = Instant.EPOCH;
   private long checkedNanos;
 
-  /// @param contexts the contexts by provider; the second provider is added when a connection needs
-  ///     it
+  /// The loaded TLS files and the objects built from them.
+  ///
+  /// @param contexts the contexts for each TLS provider; a provider's entry is added when first
+  ///     needed
   private record LoadedContexts(
       Material material,
       Authorities authorities,
@@ -163,7 +165,8 @@ public final class TlsContexts {
 
   private void reloadIfChanged() {
     try {
-      // Check this first, so that a CA expires even while the files are unreadable.
+      // Check the loaded CAs before reading the files, so that an expired CA stops being trusted
+      // even while the files are unreadable.
       if (!loaded.authorities.isUnchangedAt(now())) {
         loaded = build(loaded.material);
       }

@@ -100,7 +100,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
     context.pipeline().remove(this);
   }
 
-  /// All clients of a unix socket count as one host.
+  /// Returns the client's host, or `unix` for every client of a unix socket.
   private static String hostOf(ChannelHandlerContext context) {
     return context.channel().remoteAddress() instanceof InetSocketAddress remote
         ? remote.getHostString()

@@ -34,7 +34,7 @@ public enum TlsSide {
     return allowedNamesFlag;
   }
 
-  /// The value in logs and metric labels.
+  /// Returns the name of this side as it appears in logs and metric labels.
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

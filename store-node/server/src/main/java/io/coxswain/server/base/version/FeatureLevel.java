@@ -39,20 +39,22 @@ public enum FeatureLevel {
     return number < other.number;
   }
 
-  /// The level that an unsigned protobuf field stands for. Releases without levels leave the field at 0.
+  /// Converts the value of an unsigned protobuf field to a level number. 0 means the lowest level,
+  /// because releases without feature levels leave the field unset.
   public static long numberOf(int field) {
     return Math.max(Integer.toUnsignedLong(field), LOWEST.number);
   }
 
-  /// The level of a protobuf field; empty if this version does not support it.
+  /// Decodes a feature level from a protobuf field. Returns empty if this version does not support
+  /// the level.
   public static Optional<FeatureLevel> find(int field) {
     return Arrays.stream(values()).filter(level -> level.number == numberOf(field)).findFirst();
   }
 
-  /// The level of a protobuf field in stored data.
+  /// Decodes a feature level from a protobuf field in stored data.
   ///
-  /// @param source the subject of the error message
-  /// @throws StoreFault `FORMAT_TOO_NEW` if this version does not support it
+  /// @param source names the data in the error message
+  /// @throws StoreFault `FORMAT_TOO_NEW` if this version does not support the level
   public static FeatureLevel require(int field, String source) {
     return find(field)
         .orElseThrow(() ->
@@ -62,10 +64,10 @@ public enum FeatureLevel {
                     .formatted(numberOf(field), HIGHEST.number)));
   }
 
-  /// The lowest level that reads a format.
+  /// Returns the lowest feature level that can read a data format.
   ///
-  /// @param source the subject of the error message
-  /// @throws StoreFault `FORMAT_TOO_NEW` if this version does not read it
+  /// @param source names the data in the error message
+  /// @throws StoreFault `FORMAT_TOO_NEW` if this version cannot read the format
   public static FeatureLevel requireFormat(int format, String source) {
     return Arrays.stream(values())
         .filter(level -> level.format >= format)

@@ -48,7 +48,7 @@ public final class PayloadCodec {
     };
   }
 
-  /// Whether the bytes of a command are a login, which holds a token.
+  /// Whether an encoded command is a login request. Such a request contains an auth token.
   public static boolean isLogin(byte[] data) {
     return hasField(data, InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER);
   }
@@ -88,7 +88,8 @@ public final class PayloadCodec {
           case REMOVE -> ConfChangeType.ConfChangeRemoveNode;
           case UPDATE -> ConfChangeType.ConfChangeUpdateNode;
         };
-    // etcd's request ID stays unset, because the context identifies the waiting request.
+    // Leave the ID field of etcd's ConfChange unset, because its context field already identifies
+    // the request.
     return io.coxswain.api.raftpb.ConfChange.newBuilder()
         .setType(type)
         .setNodeId(change.memberId())

@@ -17,7 +17,8 @@ public final class Milestones {
     return new Milestones(1_000_000);
   }
 
-  /// Adds work, and returns whether it has reached another milestone.
+  /// Adds `amount` to the work done. Returns true if the total has passed another milestone, so
+  /// that progress should be logged.
   public boolean advance(long amount) {
     done += amount;
     return done / step > (done - amount) / step;

@@ -17,7 +17,7 @@ public final class RecentKeys {
     this.capacity = capacity;
   }
 
-  /// Returns false, and changes nothing, if the key is present or the set is full.
+  /// Adds a key. Returns false without adding it if the key is already present or the set is full.
   public synchronized boolean add(String key) {
     long now = removeExpired();
     return addedAtNanos.size() < capacity && addedAtNanos.putIfAbsent(key, now) == null;

@@ -74,7 +74,8 @@ public interface StateStore extends AutoCloseable {
   /// The value of a key now, null if absent.
   byte @Nullable [] get(Family family, byte[] key) throws IOException;
 
-  /// A consistent view of all families; close it soon, it pins memory and files.
+  /// Opens a consistent view of all column families. Close it promptly, because it pins memory and
+  /// files.
   View view();
 
   /// Makes everything written before the call durable, all families together. Blocks.

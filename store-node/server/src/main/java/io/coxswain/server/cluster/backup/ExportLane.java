@@ -59,8 +59,8 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     final StateScan scan;
     long lastProgressNanos;
 
-    /// Whether the export has ended. It counts toward the limit until its client has read the
-    /// buffered messages.
+    /// Whether the export has ended. An ended export still counts toward `RUNNING_MAX` until its
+    /// client has read the buffered messages.
     boolean ended;
 
     Job(Receiver<?> receiver, Work work, StateScan scan, long nowNanos) {
@@ -97,7 +97,8 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public void wake() {
-    mailbox.offerUrgent(() -> {}); // Rejected only if a wake-up is already queued.
+    // The result can be ignored: the offer fails only if a wake-up is already queued.
+    mailbox.offerUrgent(() -> {});
   }
 
   private void submit(Receiver<?> receiver, Work work) {

@@ -41,7 +41,8 @@ import java.util.function.Predicate;
 /// A snapshot file loaded into a state store, with a member's state machine for applying further
 /// entries.
 public final class LoadedSnapshot implements Replica {
-  /// A placeholder. It has epoch 0, so it does not affect how any entry is applied.
+  /// Placeholder Raft timeouts for the state machine. Their epoch is 0, so they do not affect how
+  /// any entry is applied.
   private static final Timing UNUSED = new Timing(0, 100_000_000, 1_000_000_000, 0);
 
   private final StateStore store;
@@ -109,7 +110,8 @@ public final class LoadedSnapshot implements Replica {
   @Override
   public void apply(List<ByteString> entries) throws IOException {
     applyEntries(decode(entries));
-    finishCompaction(); // Otherwise a long replay would keep all its history on disk.
+    // Compact after each batch, or a long replay would keep all its MVCC history on disk.
+    finishCompaction();
   }
 
   @Override

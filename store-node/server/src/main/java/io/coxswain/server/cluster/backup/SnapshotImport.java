@@ -125,7 +125,7 @@ public final class SnapshotImport {
           requireMemory(history.indexBytes());
         });
     history.visitLeasedKeys((key, lease) -> {
-      // etcd, too, keeps a key whose lease is missing.
+      // A key whose lease is missing is still imported, as in etcd.
       if (leases.exists(lease)) {
         leases.moveKey(batch, key, 0, lease);
         writeBatchIfFull(key.size());
@@ -160,9 +160,9 @@ public final class SnapshotImport {
         .log("dropped the tenants of the snapshot; their limits are not in force");
   }
 
-  /// Whether Coxswain's additions to the file are current. If etcd has run on the file, it has
-  /// preserved them, but they are stale. `etcdutl snapshot restore` overwrites the applied index,
-  /// so its output may give either result.
+  /// Whether the `ReplayStart` record that Coxswain adds to a snapshot matches the file's applied
+  /// index. If etcd has run on the file, the record is still there but is stale. `etcdutl snapshot
+  /// restore` overwrites the applied index, so its output may or may not match.
   private boolean hasCurrentReplayStart() {
     return start.getIndex() == appliedIndex;
   }
@@ -225,7 +225,8 @@ public final class SnapshotImport {
         var _ = ReplayStarts.levelOf(start);
         validate(start.getTenantsList());
       }
-      default -> {} // The other keys describe the old member.
+      // Skip the other `meta` keys, which describe the member that wrote the snapshot.
+      default -> {}
     }
   }
 
@@ -260,8 +261,8 @@ public final class SnapshotImport {
     auth.restore(batch, user);
   }
 
-  /// Requires a name to equal its key. The next snapshot uses the name as the key, and an empty key
-  /// would make that snapshot unreadable.
+  /// Checks that a user's or role's name equals its key in the bucket. A later export uses the name
+  /// as the key, and an empty key would make the exported snapshot unreadable.
   private static void requireName(BucketEntry entry, ByteString name) {
     if (!name.equals(entry.key())) {
       throw new IllegalArgumentException("a name differs from the key that it is stored under");
@@ -295,8 +296,9 @@ public final class SnapshotImport {
     }
   }
 
-  /// Allows 25 % above the memory budget. A full member slightly exceeds its budget, and its
-  /// snapshot must fit a member of the same size.
+  /// Fails if the imported data exceeds the memory budget by more than 25 %. The tolerance is
+  /// needed because a full member slightly exceeds its budget, and its snapshot must fit a member
+  /// of the same size.
   private void requireMemory(long keyBytes) {
     if (keyBytes + leases.memoryBytes() > memory.keyIndexBytes() / 4 * 5) {
       throw restoreRefusedFault(

@@ -39,7 +39,8 @@ final class StateHash implements ExportLane.Work {
     crc.update(entry.value().asReadOnlyByteBuffer());
   }
 
-  /// Saves the hash after each bucket except `meta`. That bucket comes last, so it is excluded.
+  /// Adds the bucket's name to the CRC and saves the result as the hash, unless the bucket is
+  /// `meta`. `meta` is scanned last, so its entries never affect the saved hash.
   private void endBucket(String name) {
     if (!name.equals(EtcdSchema.META)) {
       crc.update(name.getBytes(US_ASCII));

@@ -186,7 +186,8 @@ final class StateScan implements Scan {
 
   @Override
   public void close() {
-    // Set before locking, because a busy export lane could keep reacquiring the lock.
+    // Set `closed` before taking the lock. Otherwise a busy export could keep reacquiring the lock
+    // and starve this thread.
     closed = true;
     synchronized (this) {
       if (!released) {

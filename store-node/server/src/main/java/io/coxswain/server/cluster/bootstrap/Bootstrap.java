@@ -57,8 +57,8 @@ public final class Bootstrap {
     this.directoryId = new DirectoryId(disk, randomness);
     this.reverted = new RevertMarker(disk);
     this.config = config;
-    // With sites, host names are compared without resolving them, because a site's members may
-    // share the address and port of a gateway that routes by name.
+    // If this member has a site, compare host names without resolving them. The members of a site
+    // may share the address and port of a gateway that routes by host name.
     this.urls = config.site().getName().isEmpty() ? urls : new UrlComparison(Optional::of);
   }
 
@@ -86,9 +86,9 @@ public final class Bootstrap {
       return initialMember && others.isEmpty();
     }
 
-    /// Returns a new plan if the replies show that a member in `others` was removed or changed its
-    /// URLs, because too few of them may remain. The new plan asks the voters in the newest member
-    /// list, as a joining member would.
+    /// Returns a revised plan if the replies show that a member in `others` was removed or changed
+    /// its URLs. The current plan might then never get enough responses. The revised plan asks the
+    /// voters in the newest member list, as a joining member would.
     public Optional<Plan> reviseFromReplies(List<RecallReply> replies) {
       // A peer that has applied only some of the initial entries has an incomplete list.
       long knownIndex = Math.max(known.index(), others.size() + 1);
@@ -138,8 +138,8 @@ public final class Bootstrap {
           .setBirthMark(id);
     }
 
-    /// Creates or opens the WAL. Call it after both requests have succeeded. The member may then
-    /// take part in Raft.
+    /// Creates or opens the WAL. Call it after [#checkRequest()] and [#registrationRequest()] have
+    /// been confirmed. The member may then take part in Raft.
     public WriteAheadLog.Opened open() throws IOException {
       WriteAheadLog.Opened opened = source.open();
       directoryId.delete();

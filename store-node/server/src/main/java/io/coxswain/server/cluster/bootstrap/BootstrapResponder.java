@@ -16,9 +16,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Responds to bootstrapping members with this member's cluster and its record of them. It serves
-/// as soon as the peer port is open, before this member takes part in Raft, because other members
-/// with empty data directories may be waiting for it. Thread-safe.
+/// Tells a bootstrapping peer which cluster this member belongs to, and whether it has a record of
+/// that peer. Thread-safe.
+///
+/// The responder serves as soon as the peer port is open, before this member takes part in Raft,
+/// because other members with empty data directories may be waiting for it.
 public final class BootstrapResponder {
   private final PeerIdentity self;
   private final Origin origin;
@@ -104,8 +106,9 @@ public final class BootstrapResponder {
     return members().isRemoved(memberId);
   }
 
-  /// Whether a call from `memberId` proves that this member has lost its data: only this member can
-  /// have added the caller, yet it has no record of it. If so, also calls `onLost`.
+  /// Whether a call from `memberId` proves that this member has lost its data. That is the case if
+  /// this member knows only a single-member cluster, but the caller belongs to the same cluster
+  /// (see [SingleMemberGuard]). If so, also calls `onLost`.
   public boolean revealsDataLoss(long memberId) {
     if (!origin.singleMemberGuard().alone() || memberId == self.memberId()) {
       return false;

@@ -105,9 +105,9 @@ public final class EtcdConversion {
         && recovered.lastIndex() == recovered.snapshot().index();
   }
 
-  /// Treats the directory as a snapshot to restore, which derives new IDs from the data. The IDs
-  /// from `etcdutl` do not depend on the data, so members restored from different snapshots could
-  /// form one cluster.
+  /// Builds a request to restore etcd's database as a snapshot, which derives new cluster and
+  /// member IDs from the data. The IDs from `etcdutl` do not depend on the data, so keeping them
+  /// would let members restored from different snapshots form one cluster.
   private Restore.Request toRestoreRequest() throws IOException {
     Map<String, List<URI>> members = new LinkedHashMap<>();
     for (Member member : database.members().members()) {

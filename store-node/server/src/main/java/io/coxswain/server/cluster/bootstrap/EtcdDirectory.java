@@ -67,7 +67,8 @@ public final class EtcdDirectory {
     return walDir.isPresent() ? "" : DataLayout.WAL;
   }
 
-  /// Finishes a swap that was interrupted after step 3. Does nothing in any other directory.
+  /// Finishes replacing etcd's files if a crash interrupted that after step 3 of the class comment.
+  /// Otherwise does nothing.
   public void resumeSwap() throws IOException {
     if (!data.exists(DataLayout.ETCD_FENCE)) {
       return;
@@ -79,7 +80,8 @@ public final class EtcdDirectory {
     }
   }
 
-  /// Runs all five steps. If the converter fails, etcd's files are unchanged and etcd can start.
+  /// Converts etcd's files and replaces them with the result (steps 1 to 5 of the class comment).
+  /// If the converter fails, etcd's files are unchanged and etcd can start.
   ///
   /// @return the directory in which etcd's files are kept
   public String replace(Converter converter) throws IOException {
@@ -174,8 +176,8 @@ public final class EtcdDirectory {
     }
   }
 
-  /// Rolls back to the state before step 2. This is safe because no member has run on the converted
-  /// files.
+  /// Undoes an unfinished swap, so that etcd can start again. This is safe because no member has
+  /// run on the converted files.
   private void undoSwap(String stage) throws IOException {
     if (walDir.isPresent()) {
       Disk log = walDir.get();

@@ -170,7 +170,8 @@ public final class QuorumRecovery {
       Layouts.requireWalReplaceable(disk);
     }
     List<Payload> payloads = new ArrayList<>();
-    // The recovery entry comes first, so that no log has the removals without it.
+    // Put the entry that starts the new incarnation first, so that no log can contain the member
+    // removals without it.
     if (survivor.reachesLevel(LevelEntries.RECOVERY_LEVEL, log)) {
       payloads.add(LevelEntries.recoveryPayload(randomId()));
     }
@@ -181,7 +182,7 @@ public final class QuorumRecovery {
     HardState after =
         new HardState(survivor.term(), identity.memberId(), entries.getLast().index());
     if (mode == Recovery.FORCE_NEW_CLUSTER) {
-      // The first entry overwrites the entries that are not known to be committed.
+      // This append overwrites the WAL's tail of entries that are not known to be committed.
       log.append(entries);
       log.setHardState(after);
       log.sync();

@@ -136,9 +136,9 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
     return replies;
   }
 
-  /// Rejects a member that was restored alone in an attempt to repair it. A restore creates a new
-  /// cluster, which cannot reach a quorum if the old cluster still runs at too many of its
-  /// addresses.
+  /// Fails if this member was restored from a snapshot while too many of its peers still run the
+  /// old cluster. A restore creates a new cluster, which could then never reach a quorum. This
+  /// happens if someone tries to repair a single member by restoring it.
   private static void requireNoOtherCluster(Bootstrap.Plan plan, List<RecallReply> replies) {
     List<RecallReply> foreign =
         replies.stream()

@@ -77,7 +77,8 @@ final class RepeatedRecall {
   }
 
   private static String describe(Status status) {
-    // Netty quotes the first bytes of a response that is not HTTP/2. These spell "HTTP/".
+    // If a response is not HTTP/2, Netty's error quotes its first bytes in hex. 485454502f is
+    // "HTTP/".
     boolean http1 =
         Throwables.getCausalChain(status.asException()).stream()
             .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("485454502f"));

@@ -100,8 +100,9 @@ public final class Restore {
   public Restored run(Request request) throws IOException {
     begin(disk);
     SnapshotFile file = request.source().open();
-    // The IDs derive from this text. Do not change it, because members of different releases may
-    // restore the same cluster.
+    // The cluster and member IDs are derived from the strings below. Do not change their format,
+    // because members of different releases must compute the same IDs when they restore one
+    // cluster.
     String follows =
         request.follows() == Follows.PRIMARY
             ? "standby"
@@ -165,7 +166,8 @@ public final class Restore {
   /// possible. An etcd snapshot gets the highest level, because it has no earlier release to roll
   /// back to.
   private static FeatureLevel initialLevel(ReplayStart start) {
-    // Tenants need level 2. A newly restored cluster can have them before it has raised its level.
+    // Tenants need feature level 2, but the snapshot may record a lower one: a newly restored
+    // cluster can have tenants before it has raised its level.
     if (start.getTenantsCount() > 0 && ReplayStarts.levelOf(start).isBelow(FeatureLevel.TWO)) {
       return FeatureLevel.TWO;
     }

@@ -76,8 +76,8 @@ public final class RevertGuard {
       earlyReports.put(peer, remembered);
       return;
     }
-    // Even a running process can be behind its own reports, if its VM was restored from a memory
-    // snapshot.
+    // Also check reports about the current process: its applied index can go back if its VM is
+    // restored from a memory snapshot.
     long localIndex = remembered.getBootId() == bootId ? appliedIndex() : state.start.lastIndex;
     if (remembered.getIndex() > localIndex && !state.start.removed.contains(peer)) {
       onReverted.accept(marker.record(peer, remembered.getIndex()));

@@ -20,8 +20,8 @@ public final class StagedRestore {
 
   private StagedRestore() {}
 
-  /// Makes an empty directory to restore into, and removes unfinished restores. A finished one stays,
-  /// because the member may still have to start from it if this one fails.
+  /// Creates an empty staging directory, and deletes unfinished restores. An earlier, finished
+  /// restore is kept, because the member may have to start from it if the new restore fails.
   public static void prepare(Disk disk, String name) throws IOException {
     disk.delete(DISCARDED);
     for (String other : disk.list(DataLayout.STAGED)) {

@@ -17,7 +17,7 @@ import java.util.List;
 /// unmounted, emptied or swapped. The member must then neither start a new WAL for the old state,
 /// nor apply a WAL to another member's state.
 ///
-/// Both directories hold a file `readPairing` with the same text: a random ID and the WAL's path. The
+/// Both directories hold a file `pairing` with the same text: a random ID and the WAL's path. The
 /// data directory's copy is written first.
 public final class WalDirectory {
   private static final String PAIRING = "pairing";

@@ -23,7 +23,7 @@ import java.util.Optional;
 /// `member/owner` and `member/wal/owner` hold the same text: the member ID, the cluster ID and a
 /// random number. Releases up to 0.3 ignore both files.
 public final class WalOwner {
-  /// The suffix of the text in `member/owner` until the WAL has its copy.
+  /// Appended to the text in `member/owner` until `member/wal/owner` has been written.
   private static final String PENDING = " pending";
 
   /// etcd preallocates its segments to this length.
@@ -76,8 +76,9 @@ public final class WalOwner {
     return disk.exists(DataLayout.ETCD_SNAP) && !disk.exists(DataLayout.CONVERTED);
   }
 
-  /// Whether a WAL without an owner file is acceptable. Either marking was interrupted, or a quorum
-  /// recovery, perhaps by an older release, wrote the WAL with a new cluster ID.
+  /// Whether the WAL may lack its owner file. This is allowed if writing the owner files was
+  /// interrupted, or if a quorum recovery, perhaps by an older release, rewrote the WAL with a new
+  /// cluster ID.
   private boolean allowsMissingOwnerFile(String data) throws IOException {
     LogIdentity identity = WriteAheadLog.readIdentity(disk, DataLayout.WAL);
     return data.startsWith(prefixOf(identity))
@@ -118,7 +119,7 @@ public final class WalOwner {
       walOwnerFile.replace(text);
     }
     if (!read(dataOwnerFile).equals(Optional.of(text))) {
-      // A killed process may have left the WAL's copy visible, but not durable.
+      // A killed process may have written the WAL's owner file without syncing its directory.
       disk.syncDirectory(DataLayout.WAL);
       dataOwnerFile.replace(text);
     }

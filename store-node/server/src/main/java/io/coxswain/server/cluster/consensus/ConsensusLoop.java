@@ -155,9 +155,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         deferred.releaseUpTo(sequence);
       }
       case ConsensusEvent.PeersRead() -> {
-        // A follower with a leader ignores this event and waits for the timer guard's full delay.
-        // If the leader runs on the same host, it was paused too and is about to send its
-        // heartbeat.
+        // A follower that has a leader ignores this event, so its election timer stays delayed for
+        // as long as ElectionTimerGuard allows. A leader on the same host was paused too, and needs
+        // that time to send its next heartbeat.
         if (isLeader() || view().leader() == 0) {
           timerGuard.onPeersRead();
         }
@@ -212,8 +212,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         : coreDeadline;
   }
 
-  /// Ticks the core and expires calls. The core's deadline is the one that the preceding call of
-  /// [#nextDeadlineNanos()] stored in the guard.
+  /// Ticks the Raft core if its timer is due, and fails calls that have timed out. The timer's
+  /// deadline was stored in `timerGuard` by the preceding call of [#nextDeadlineNanos()].
   @Override
   public void onDeadline() {
     long now = clock.nanoTime();
@@ -248,7 +248,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     }
     outlets.onInput(input, steppedAtNanos);
     if (isHeartbeatReply && !raft.isOnlyVoter()) {
-      // The core's clock advances only in steps, so add the time since the previous step.
+      // `gapBefore` was measured at the Raft core's previous input, so add the time since then.
       outlets.onQuorumContactGap(gapBefore + steppedAtNanos - stepBefore);
       outlets.onQuorumContactGap(raft.quorumContactGapNanos());
     }

@@ -33,8 +33,9 @@ final class ElectionTimerGuard {
     this.readPeers = readPeers;
   }
 
-  /// Sets the next deadline, which the core computed at `atNanos`. If the previous deadline was
-  /// already late then, the pause covered both, so the new one can count as late too.
+  /// Sets the next deadline, which the Raft core computed at `atNanos`. If the previous deadline
+  /// was already late at that time, the process was paused. The new deadline can then count as late
+  /// even if it was already due when it was set.
   void setDeadline(long deadlineNanos, long atNanos) {
     if (deadlineNanos != currentDeadlineNanos) {
       boolean missedDuringPause =
@@ -73,8 +74,8 @@ final class ElectionTimerGuard {
     reading = false;
   }
 
-  /// When to check the timer next. While the sockets are being read, this is the later of the end
-  /// of the delay and the deadline, which a received message may have extended.
+  /// Returns when to check the timer next. During a delay, that is the end of the delay or the
+  /// deadline, whichever is later, because a received message may have extended the deadline.
   long nextCheckNanos() {
     boolean heldBack =
         reading && currentDeadlineNanos != NONE && currentDeadlineNanos - readingUntilNanos < 0;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Confirms leadership for the lessor and proposes its revocations and checkpoints.
 public final class LeaseProposer implements LeaseAuthority {
-  /// Limits an entry to about 7 KB.
+  /// The most lease checkpoints in one Raft entry, which limits the entry to about 7 KB.
   private static final int CHECKPOINTS_PER_ENTRY = 400;
 
   private final RequestProposer requests;
@@ -31,9 +31,11 @@ public final class LeaseProposer implements LeaseAuthority {
     this.consensus = consensus;
   }
 
-  /// Confirms leadership with a ReadIndex round. If leadership is lost during the round, the lessor
-  /// learns of it first: the consensus lane notifies it before retrying the round at the next
-  /// leader. The lessor may not know yet that the cluster was demoted, so the role is checked here.
+  /// Confirms leadership with a ReadIndex round. If leadership is lost during the round, the
+  /// consensus lane notifies the lessor before it retries the round at the next leader.
+  ///
+  /// Also fails unless the cluster is a primary, because the lessor may not know yet that the
+  /// cluster was demoted.
   @Override
   public CompletableFuture<Void> confirmLeadership() {
     return requests.awaitReadIndex().thenRun(() -> role.get().requirePrimary());

@@ -57,7 +57,8 @@ public record PendingCalls(
       }
       case Outcome.ResponseOverLimit(long proposer, long requestId) -> {
         if (proposer == memberId) {
-          // The request was applied, so the error must not suggest that it was rejected.
+          // The response is too large, but the request was applied. Report a timeout, so that the
+          // client does not assume that the request was rejected.
           requests.fail(requestId, WireError.TIMEOUT);
         }
       }

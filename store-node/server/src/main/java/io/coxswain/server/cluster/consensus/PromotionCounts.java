@@ -29,8 +29,8 @@ public final class PromotionCounts {
     }
   }
 
-  /// The number of proposed promotions that took effect. It is updated from the member list on each
-  /// call, because nothing else needs the outcome.
+  /// Returns the number of proposed promotions that took effect. Only this count needs their
+  /// outcomes, so they are looked up in the member list on each call.
   public synchronized long successes() {
     Iterator<Long> each = proposed.iterator();
     while (each.hasNext()) {

@@ -72,7 +72,8 @@ public final class ReadIndexBatches {
     }
   }
 
-  /// Counts the rounds that have waited for `slowNanos`, each only once. Their reads keep waiting.
+  /// Counts each ReadIndex round once as slow when it has been pending for `slowNanos`. The reads
+  /// of a slow round keep waiting.
   public void countSlowRounds(long nowNanos, long slowNanos) {
     for (Round round : inFlight.values()) {
       if (!round.counted && nowNanos - round.startNanos >= slowNanos) {

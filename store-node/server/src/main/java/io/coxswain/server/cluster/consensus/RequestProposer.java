@@ -82,9 +82,10 @@ public final class RequestProposer implements Proposals, Reads {
     } catch (RequestFailed refused) {
       return CompletableFuture.failedFuture(refused);
     }
-    // Some requests are exempt from the size limit. A member cannot serve until it has published
-    // its attributes. Import and standby requests wrap requests of the maximum size, and gRPC
-    // bounds them. The coordination record has its own limit.
+    // These requests are exempt from the size limit:
+    // - Member attributes, because a member cannot serve until it has published them.
+    // - Import and standby requests, which wrap requests of the maximum size. gRPC bounds them.
+    // - The coordination record, which has its own limit.
     if (bytes.size() > requestBytesMax
         && kind != RequestKind.CLUSTER_MEMBER_ATTR_SET
         && kind != RequestKind.IMPORT

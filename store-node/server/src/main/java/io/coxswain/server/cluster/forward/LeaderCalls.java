@@ -60,7 +60,7 @@ final class LeaderCalls {
     private final LongFunction<CompletableFuture<T>> request;
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
-    // Guarded by the enclosing instance.
+    // `target` and `attempts` are guarded by the lock of the enclosing LeaderCalls.
     private long target;
     private int attempts;
 
@@ -112,8 +112,8 @@ final class LeaderCalls {
       if (notLeader && attempt > 0 && attempt < RETRIES_MAX) {
         retry(List.of(this));
       } else if (notLeader) {
-        // Report a leader change instead. Clients expect any member to serve these calls, and do
-        // not retry "not leader".
+        // Replace "not leader" with "leader changed". Clients expect any member to serve these
+        // calls, and do not retry "not leader".
         result.completeExceptionally(new RequestFailed(WireError.LEADER_CHANGED));
       } else {
         result.completeExceptionally(failure);

@@ -36,8 +36,8 @@ final class HealthHistory {
     if (verdict.getLeaderWorks()) {
       leaderWorkedMillis = nowMillis;
     }
-    // Delay readiness only if the member was sick while the leader worked. After a loss of quorum
-    // no member is ready, so the delay would prolong the outage.
+    // Delay readiness only if this member was unhealthy while the cluster had a working leader.
+    // After a loss of quorum no member is ready, so a delay would prolong the outage.
     boolean sickWithWorkingLeader = sick && verdict.getLeaderWorks();
     if (sickWithWorkingLeader && wasSickWithWorkingLeader) {
       recoveredMillis = nowMillis + RECOVERY_MILLIS;

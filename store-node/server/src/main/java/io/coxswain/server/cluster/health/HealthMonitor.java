@@ -91,7 +91,9 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   @Override
   public void onDeadline() {
     if (awaitsStatus) {
-      check(); // The consensus lane has not responded, so its last status still holds.
+      // The consensus lane has not responded to the previous status request, so check with the last
+      // known Raft status.
+      check();
       return;
     }
     dueNanos = clock.nanoTime() + intervalNanos();

@@ -23,8 +23,8 @@ final class HealthMoves {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthMoves.class);
 
-  /// The number of checks between two transfer attempts. It spans many election timeouts, because a
-  /// failed transfer blocks writes for one.
+  /// The number of health checks between two leader transfer attempts. The interval is many
+  /// election timeouts long, because each failed transfer blocks writes for one election timeout.
   private static final int RETRY_CHECKS = 20 * HealthMonitor.CHECKS_PER_DEADLINE;
 
   private final Mailbox<ConsensusEvent> consensus;

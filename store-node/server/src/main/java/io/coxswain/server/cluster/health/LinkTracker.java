@@ -31,8 +31,7 @@ final class LinkTracker {
   private boolean suspect;
 
   /// Whether the link counts as blocked until an MTU probe passes. Normal traffic does not prove
-  /// recovery: a connection that an MTU mismatch has blocked is redialed, and then works until the
-  /// next large entry.
+  /// that an MTU mismatch is fixed, because a redialed connection works until the next large entry.
   private boolean blockedByMtu;
 
   LinkTracker(long self, long peer, MtuProbe probe) {

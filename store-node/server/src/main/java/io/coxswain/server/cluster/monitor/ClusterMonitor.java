@@ -81,7 +81,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     /// The linearizable read at startup succeeded, or failed.
     record Read(boolean confirmed) implements Event {}
 
-    /// A step of counting the history of new tenants was applied, or failed.
+    /// A proposal to measure the next part of new tenants' MVCC history was applied, or failed.
     record HistoryCounted(boolean applied) implements Event {}
   }
 
@@ -189,18 +189,19 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
             .whenComplete((_, failure) -> mailbox.offerUrgent(new Event.Read(failure == null)));
   }
 
-  /// Whether to publish again without waiting for the request to time out. A starting member may
-  /// learn of the leader before its own link to it is up, and then its forwarded proposal is
-  /// dropped. After a successful read, the member is neither partitioned nor lagging, so a
-  /// duplicate is harmless.
+  /// Whether to propose this member's attributes again before the previous proposal times out. That
+  /// proposal is dropped if a starting member forwards it before its link to the leader is up.
+  ///
+  /// A retry waits for the linearizable read at startup. Once that read succeeds, the member is
+  /// neither partitioned nor lagging, so a duplicate proposal is harmless.
   private boolean isPublishOverdue() {
     return readConfirmed
         && member.view().get().leader() != member.id()
         && clock.nanoTime() - publishedAtNanos >= republishDelayNanos;
   }
 
-  /// Publishes the site if it is missing. The first proposal omits it if the feature level is too
-  /// low, as in every new cluster.
+  /// Publishes this member's site if the member list lacks it. The attributes published at startup
+  /// omit the site if the feature level is too low, as it is in every new cluster.
   private void publishSite() {
     OwnAttributes attributes = member.attributes();
     if (attributes.isSiteUnsupportedAt(featureLevel())) {

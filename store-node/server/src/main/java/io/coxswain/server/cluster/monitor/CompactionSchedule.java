@@ -35,9 +35,9 @@ sealed interface CompactionSchedule {
     };
   }
 
-  /// Compacts revisions older than the retention period, once per period and at least hourly. It
-  /// samples the revision ten times per compaction interval, so it keeps up to a tenth of that
-  /// interval more. A failed compaction is retried at the next check.
+  /// Compacts revisions older than the retention period, once per period and at least hourly. The
+  /// revision is sampled ten times per compaction interval, so history may be kept longer by up to
+  /// a tenth of that interval. A failed compaction is retried at the next check.
   final class ByAge implements CompactionSchedule {
     private static final long INTERVAL_NANOS_MAX = Duration.ofHours(1).toNanos();
     private static final int CHECKS_PER_INTERVAL = 10;

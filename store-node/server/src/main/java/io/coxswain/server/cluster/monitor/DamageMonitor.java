@@ -105,7 +105,7 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   @Override
   public void on(Probed probed) {
     roundAtNanos = clock.nanoTime() + ROUND_NANOS;
-    // A snapshot may have replaced the state meanwhile.
+    // Check for corruption again, because a snapshot may have replaced the state during the probes.
     Optional<StateStore.Damaged> damage = member.damage().get();
     if (damage.isEmpty() || probed.status().isEmpty()) {
       return;
@@ -122,8 +122,9 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   }
 
   /// Chooses an intact voter as the next leader. A lagging voter is excluded, because the transfer
-  /// would block writes. A voter that is ranked last, such as a tie-breaker, would transfer
-  /// leadership back unless a third voter can take it.
+  /// would block writes. A voter with the lowest leadership rank, such as a tie-breaker, is chosen
+  /// only if the intact voters form a quorum. Otherwise it would transfer leadership back to this
+  /// member.
   private static Optional<Long> chooseSuccessor(
       RaftStatus status, Set<Long> intact, boolean dispensable) {
     return status.progress().entrySet().stream()

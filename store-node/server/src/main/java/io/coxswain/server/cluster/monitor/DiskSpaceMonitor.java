@@ -117,7 +117,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     this.alarm = new NoSpaceAlarm(member.id(), member.alarms(), member.proposals());
     this.growth = new GrowthMeter(clock.nanoTime());
     this.reclaim = new SpaceReclaim(member.files(), clock);
-    // A placeholder until the first check, which is due at once.
+    // The disk's capacity is unknown until the first check, which is due at once and replaces this
+    // margin.
     this.margin = rules.margins().apply(0);
     this.marker = new FullDiskMarker(disk);
     this.roundAtNanos = clock.nanoTime();
@@ -230,7 +231,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
         onEnoughSpace(requiredFree);
       }
     } catch (IOException failure) {
-      // Not fatal. If the disk is broken, the next WAL write fails.
+      // A failed space check is not fatal. If the disk is broken, the next WAL write fails.
       LOG.atWarn()
           .addKeyValue("reason", failure.getMessage())
           .log("failed to determine the free disk space");

@@ -36,8 +36,8 @@ public final class FeatureLevels {
   /// The level of the data directory's format. It is above the cluster's level only in a new cluster.
   private volatile FeatureLevel formatLevel;
 
-  /// Whether the automatic raise for a new cluster is in progress, or has found that the cluster is
-  /// not new.
+  /// Suppresses the automatic raise of a new cluster's feature level. Set while that raise is in
+  /// progress, and permanently once the cluster turns out not to be new.
   private volatile boolean raisingOrNotNew;
 
   private boolean formatWriteFailed;
@@ -78,7 +78,8 @@ public final class FeatureLevels {
     this.member = member;
     this.file = file;
     this.formatLevel = file.read();
-    this.randomIncarnation = randomness.nextLong() | 1; // 0 stands for none
+    // Set the lowest bit, because the incarnation ID 0 means none.
+    this.randomIncarnation = randomness.nextLong() | 1;
   }
 
   /// Builds the response to another member's request for the supported level. Thread-safe.
@@ -100,8 +101,9 @@ public final class FeatureLevels {
                 : CompletableFuture.completedFuture(currentLevel()));
   }
 
-  /// Raises the data format to the cluster's level or, on the leader of a new cluster, the level to
-  /// the data format. The monitor lane calls this periodically.
+  /// Brings the data format and the cluster's feature level into line. If the format is behind, it
+  /// is raised. If the level is behind, as in a new cluster, the leader raises the level. The
+  /// monitor lane calls this periodically.
   void reconcileLevelAndFormat(boolean isLeader) {
     FeatureLevel level = currentLevel();
     if (formatLevel.isBelow(level)) {
@@ -125,8 +127,8 @@ public final class FeatureLevels {
     }
   }
 
-  /// Raises a new cluster to the level of its members' oldest data format. No rollback is lost by
-  /// this, because older releases cannot use any of these directories anyway.
+  /// Raises a new cluster's feature level to that of its members' oldest data format. This does not
+  /// prevent any rollback, because older releases cannot read those data directories anyway.
   private void raiseLevelOfNewCluster() {
     raisingOrNotNew = true;
     var _ =

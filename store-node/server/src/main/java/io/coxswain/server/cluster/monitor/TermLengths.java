@@ -20,8 +20,8 @@ final class TermLengths {
     }
   }
 
-  /// The longer of the previous two terms, so that one short term does not count as instability. It
-  /// is `Long.MAX_VALUE` until both are known.
+  /// Returns the duration of the longer of the previous two terms, so that one short term does not
+  /// count as instability. Returns `Long.MAX_VALUE` until both durations are known.
   long longestRecentTermNanos() {
     return Math.max(lastNanos, beforeLastNanos);
   }

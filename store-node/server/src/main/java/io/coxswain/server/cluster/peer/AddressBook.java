@@ -50,7 +50,7 @@ public final class AddressBook {
       callers.put(id, new Caller(route.getMembershipIndex(), addresses));
       return !known;
     } catch (IllegalArgumentException _) {
-      return false; // Ignore an invalid URL. The member was unreachable before too.
+      return false; // Ignore an invalid URL, which leaves the peer no less reachable than before.
     }
   }
 
@@ -67,7 +67,7 @@ public final class AddressBook {
     update(Long.MAX_VALUE, Map.of());
   }
 
-  /// Builds the route that this member sends first on a stream to the member `to`.
+  /// Builds the handshake header that this member sends first on a stream to the member `to`.
   public synchronized Route handshakeRoute(long to) {
     Route.Builder route = self.routeTo(to).toBuilder().setMembershipIndex(membershipIndex);
     members

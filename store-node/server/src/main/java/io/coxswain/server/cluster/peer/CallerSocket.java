@@ -17,10 +17,11 @@ final class CallerSocket implements ServerInterceptor {
   private static final Origin NO_TCP = new Origin(0, Optional.empty(), Optional.empty());
   private static final Context.Key<Origin> ORIGIN = Context.keyWithDefault("caller", NO_TCP);
 
-  /// The other end of an accepted connection.
+  /// The addresses of an accepted connection.
   ///
-  /// @param port 0 without TCP. The caller compares it with its own port to detect a proxy.
-  /// @param address empty if dialing it could not reach the caller
+  /// @param port the caller's source port, or 0 without TCP. The caller compares it with its own
+  ///     port to detect a proxy.
+  /// @param address the caller's IP address; empty if dialing it could not reach the caller
   /// @param local the address at which this member accepted the connection; empty without TCP
   record Origin(int port, Optional<InetAddress> address, Optional<InetAddress> local) {
     static Origin of(InetSocketAddress remote, InetSocketAddress local) {

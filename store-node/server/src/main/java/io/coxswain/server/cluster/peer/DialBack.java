@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// in parallel with the dial by name, because the address may belong to a NAT gateway. For the same
 /// reason, its failure proves nothing about the member. Runs on the link's event loop.
 final class DialBack {
-  /// How long the dial by host name runs alone, so that a working name rarely costs a second
-  /// connection. RFC 8305 suggests this delay.
+  /// The delay before dialing the caller's IP address. The dial by host name gets this head start,
+  /// so that a second connection is rarely opened when DNS works. RFC 8305 suggests this value.
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
   private final EventLoop loop;

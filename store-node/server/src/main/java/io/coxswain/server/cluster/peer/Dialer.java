@@ -81,7 +81,7 @@ final class Dialer {
             .build());
   }
 
-  /// Whether [#connect] can secure a connection as this URL requires.
+  /// Whether this member has the TLS configuration, if any, that [#connect] needs for this URL.
   boolean canConnect(URI address) {
     return !Endpoint.isTls(address) || tls.isPresent();
   }

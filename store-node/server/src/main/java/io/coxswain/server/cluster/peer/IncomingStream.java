@@ -127,7 +127,8 @@ final class IncomingStream implements StreamObserver<Envelope> {
       known.recordProbe(arrivedNanos, probe.getSettling());
       service.peerProgress().recordApplied(peer, route.getBootId(), probe.getAppliedIndex());
     });
-    // Skip an echo that would be queued, because it would measure the queue and not the network.
+    // Echo the probe only if the stream is writable. A queued echo would measure the queue and not
+    // the network.
     if (replies.isReady()) {
       replies.send(
           Envelope.newBuilder()

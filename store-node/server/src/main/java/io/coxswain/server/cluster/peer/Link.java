@@ -191,7 +191,8 @@ final class Link {
         last.close();
       }
       markDown();
-      dialSuccessor(); // On a closed link, this only closes the successor.
+      // The link is closed, so this call only closes a pending replacement connection.
+      dialSuccessor();
     });
   }
 
@@ -228,8 +229,8 @@ final class Link {
     next.open(context.addresses().handshakeRoute(peer));
   }
 
-  /// Switches to the successor after its handshake. If a different process responded, the old
-  /// connection is treated as broken.
+  /// Switches to the connection to the peer's new address after its handshake. If a different
+  /// process responded, the old connection is treated as broken.
   private void switchToSuccessor(LinkConnection next, Route route) {
     LinkConnection before = connection;
     long now = context.clock().nanoTime();

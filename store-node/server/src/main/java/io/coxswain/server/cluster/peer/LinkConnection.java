@@ -21,8 +21,9 @@ import java.util.Optional;
 /// stream's events to the link, which ignores those of a replaced connection.
 final class LinkConnection implements OutgoingStream.Listener {
 
-  /// The minimum time between probes. Each ReadIndex round sends a heartbeat, and an echo for each
-  /// would double its messages. The tuned heartbeat interval is at least twice this long.
+  /// The minimum time between round-trip probes. Without it, the heartbeat of every ReadIndex round
+  /// would carry a probe, and the echoes would double the round's messages. The tuned heartbeat
+  /// interval is at least twice this long.
   private static final long PROBE_SPACING_NANOS = 10_000_000;
 
   private final Link link;

@@ -91,7 +91,7 @@ public final class LinkMeter {
     return settling;
   }
 
-  /// Whether an echo exceeded the baseline round-trip time by enough to warrant reading TCP_INFO.
+  /// Whether a probe's round trip exceeded the baseline by so much that TCP_INFO should be read.
   public boolean isEchoLate(long roundTripNanos) {
     return roundTrips.isEchoLate(roundTripNanos);
   }

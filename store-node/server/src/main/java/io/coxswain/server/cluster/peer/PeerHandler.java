@@ -54,7 +54,8 @@ public interface PeerHandler {
   /// Whether this ID belongs to a removed member, whose connections are rejected.
   boolean isRemoved(long memberId);
 
-  /// Whether a call from `memberId` proves that this member has lost its data: only this member can
-  /// have added the caller, yet it has no record of it. If so, this member exits.
+  /// Whether a call from `memberId` proves that this member has lost its data. That is the case if
+  /// this member knows only a single-member cluster, but the caller belongs to the same cluster. If
+  /// so, this member exits.
   boolean revealsDataLoss(long memberId);
 }

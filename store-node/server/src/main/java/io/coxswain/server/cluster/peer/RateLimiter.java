@@ -5,8 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 /// Limits the byte rate of a stream by delaying each chunk according to the size of the previous
 /// one.
 final class RateLimiter {
-  /// The most unused time that carries over. Some must, or a late timer would lower the rate. The
-  /// limit prevents a burst after the receiver has stalled.
+  /// How far the sender may catch up after falling behind its schedule. Without any catch-up, a
+  /// late timer would lower the rate. Without a limit, a burst would follow a stall of the
+  /// receiver.
   private static final long LATE_NANOS_MAX = 20_000_000L;
 
   private final long bytesPerSecond;

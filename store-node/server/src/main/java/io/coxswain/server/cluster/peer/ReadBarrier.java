@@ -48,9 +48,9 @@ final class ReadBarrier extends ServerTransportFilter {
     }
   }
 
-  /// Runs `done` after the loop's next read. Each iteration of a loop reads, then runs queued tasks
-  /// and due timers. A task could run in an iteration whose read has already passed, so it sets a
-  /// timer, which fires after the next iteration's read.
+  /// Runs `done` after the event loop has next read its sockets. Each iteration reads first, and
+  /// then runs queued tasks and due timers. A plain task could run before the next read, so the
+  /// task schedules `done` as a timer, which fires in the following iteration.
   private static void runAfterPendingReads(EventExecutor loop, Runnable done) {
     try {
       loop.execute(() -> {

@@ -95,8 +95,8 @@ final class RoundTrips {
       delays.record(nowNanos, pendingNanos - floor);
       pendingNanos = 0;
     }
-    // Wait until the round trip is near the baseline. After a step in latency, the kernel's
-    // estimate would otherwise make every CPU wait look like a network delay.
+    // Record the kernel's delay estimate only once the round trip is back near the baseline.
+    // Otherwise, after a lasting rise in latency, every CPU wait would look like a network delay.
     if (roundTripNanos - floor <= LATE_NANOS) {
       kernelDelays.record(nowNanos, pendingKernelNanos - floor);
       pendingKernelNanos = 0;
@@ -114,7 +114,8 @@ final class RoundTrips {
     if (direct && kernel.minimumMicros() > 0) {
       long smoothed = MICROSECONDS.toNanos(kernel.roundTripMicros());
       distance.recordKernelRtt(nowNanos, MICROSECONDS.toNanos(kernel.minimumMicros()), smoothed);
-      // One late ACK raises this estimate by five eighths of the ACK's delay.
+      // Estimate the tail latency as SRTT + 2 * RTTVAR. One late ACK raises that sum by five
+      // eighths of its delay.
       kernelTailNanos = smoothed + 2 * MICROSECONDS.toNanos(kernel.variationMicros());
     } else {
       distance.clearKernelRtt();
@@ -158,7 +159,8 @@ final class RoundTrips {
     return histogram.summarize();
   }
 
-  /// The fraction of events that were hits, over the current and the previous window.
+  /// Tracks the fraction of events that were recorded with `hit` set, over the current and the
+  /// previous time window.
   private static final class TwoWindowRatio {
     private final long windowNanos;
     private long sinceNanos;

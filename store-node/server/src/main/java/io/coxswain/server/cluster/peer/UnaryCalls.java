@@ -30,8 +30,9 @@ final class UnaryCalls implements AutoCloseable {
   private final LongFunction<Optional<InetAddress>> pinned;
   private final Map<Long, UnaryChannels> channelsByMember = new ConcurrentHashMap<>();
 
-  /// The channels to one member. A dropped packet blocks its whole connection, so telemetry and
-  /// padded probes, which send full-size packets, do not share one with lease renewals.
+  /// The channels to one member. Telemetry and MTU probes do not share a connection with lease
+  /// renewals, because they send full-size packets, and a dropped packet blocks its whole
+  /// connection.
   private record UnaryChannels(
       List<URI> addresses,
       ManagedChannel requests,

@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// Reads applied entries from the WAL. Readers do not prevent WAL truncation. Thread-safe.
 public final class AppliedLog {
-  /// The size limit of one read. The WAL writer reads between two fsyncs, and this much takes it a
-  /// few milliseconds.
+  /// The size limit of one read. Reads run on the WAL writer between two fsyncs, and a read of this
+  /// size delays it by a few milliseconds.
   private static final long BYTES_MAX = 256 << 10;
 
   private final AppliedState state;
@@ -40,8 +40,8 @@ public final class AppliedLog {
         .thenCompose(_ -> {
           AppliedState.Position applied = position();
           CompletableFuture<List<Entry>> entries = new CompletableFuture<>();
-          // An entry is queued for the WAL writer before it reaches the applier, so this read
-          // cannot return an entry that an applied one has overwritten.
+          // This read cannot return a stale entry at an applied index. Each entry is queued for the
+          // WAL writer before it is applied, so the read is queued behind that write.
           if (from <= 0 || from > applied.index()) {
             entries.complete(List.of());
           } else if (!log.offer(new LogCommand.Copy(from, BYTES_MAX, entries::complete))) {

@@ -134,7 +134,8 @@ public final class Applier implements Lane<ApplierEvent> {
       bytes += entry.sizeBytes();
     }
     housekeepingAtNanos = clock.nanoTime() + HOUSEKEEPING_IDLE_NANOS;
-    // Notify the Raft core first. It limits unapplied entries, so this releases the next group.
+    // Report progress to the Raft core first. The core limits the number of unapplied entries, so
+    // the report lets it deliver the next ones.
     reportApplied(bytes);
     applied.forEach(outcomes);
     reportNewTerm(state.appliedMetadata().term());

@@ -17,8 +17,9 @@ public final class IncomingSnapshots {
   private final StateDirectory stateDirectory;
   private final SnapshotCheck check;
 
-  /// Counts, by snapshot index, the offers that consensus has not declined. It is a reference
-  /// count, because offers of the same index share one directory.
+  /// A reference count for each snapshot directory, by snapshot index. It counts the snapshots that
+  /// were offered to the Raft core and not declined, because those with the same index share one
+  /// directory.
   private final Multiset<Long> offers = HashMultiset.create();
 
   public IncomingSnapshots(StateDirectory stateDirectory, SnapshotCheck check) {
@@ -66,7 +67,8 @@ public final class IncomingSnapshots {
   private synchronized void moveIntoStateDirectory(String directory, long index)
       throws IOException {
     if (!offers.contains(index) && stateDirectory.hasSnapshot(index)) {
-      // The member started from that directory. An extra count protects it from deletion.
+      // A snapshot directory without references is the one that this member started from. Add an
+      // extra reference, so that declining the new snapshot does not delete it.
       offers.add(index);
     }
     stateDirectory.adoptSnapshot(directory, index);

@@ -29,7 +29,7 @@ public final class LargeEntryMarker implements LargeEntryObserver {
 
   private final AtomicFile file;
 
-  /// The index in the file; 0 if there is no file.
+  /// The index of the entry that the marker file names, or 0 if there is no marker file.
   private long markedIndex;
 
   private boolean retrying;
@@ -65,7 +65,8 @@ public final class LargeEntryMarker implements LargeEntryObserver {
     Mark mark = found.get();
     retrying = true;
     try {
-      // The entry was committed, so a log with its index and term is committed up to it.
+      // The marked entry was committed. If the log has an entry with the same index and term, all
+      // entries up to it are therefore committed and safe to apply.
       Optional<Entry> entry =
           log.apply(mark.index()).stream().findFirst().filter(one -> one.term() == mark.term());
       if (entry.isPresent() && applyEntriesBefore(mark.index(), state, log)) {

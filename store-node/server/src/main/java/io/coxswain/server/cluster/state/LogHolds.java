@@ -18,7 +18,10 @@ public final class LogHolds {
   private final Deadlines deadlines;
   private final Map<Long, Hold> holds = new ConcurrentHashMap<>();
 
-  /// @param usedNanos the end of the transfer, or the last append after it; empty during the transfer
+  /// Retains the log entries after `index` for one follower.
+  ///
+  /// @param usedNanos when the snapshot transfer ended or, if later, when the last append was sent;
+  ///     empty during the transfer
   private record Hold(long index, OptionalLong usedNanos) {}
 
   public LogHolds(Clock clock, Deadlines deadlines) {
@@ -35,7 +38,8 @@ public final class LogHolds {
     holds.computeIfPresent(member, (_, hold) -> accepted ? new Hold(hold.index, now) : null);
   }
 
-  /// Renews or ends the receiver's hold. Called for every message sent to another member.
+  /// Extends or ends the retention of log entries for the message's recipient. Called for every
+  /// message sent to another member.
   public void onSent(Message message) {
     if (holds.isEmpty() || !(message instanceof Message.Append append)) {
       return;

@@ -60,9 +60,9 @@ public final class OutgoingSnapshots {
     disk.createDirectories(DataLayout.OUTGOING);
   }
 
-  /// Sends a snapshot, at most one at a time to each peer. A re-elected leader may request a
-  /// snapshot that is still in transit. It is notified when that transfer ends, because the
-  /// snapshot is valid in any term.
+  /// Sends a snapshot, unless one is already in transit to the same peer. That can happen after
+  /// this leader is re-elected. A snapshot is valid in any term, so the result of the running
+  /// transfer also serves the new request.
   public void send(Ready.SnapshotRequest request) {
     if (!backoff.allowsAttempt(request.to())) {
       progress.reportSnapshotSent(request.to(), false);

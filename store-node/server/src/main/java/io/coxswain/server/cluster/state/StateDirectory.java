@@ -17,8 +17,8 @@ public final class StateDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
   private static final String FIRST = "0000000000000000";
 
-  /// A temporary directory for a snapshot that is being copied or deleted. No snapshot has this
-  /// index, so every start deletes it.
+  /// A temporary directory for a snapshot that is being copied or deleted. It is named after an
+  /// index that no snapshot has, so startup always deletes it.
   private static final String WITHDRAWN = DataLayout.STATE + "/ffffffffffffffff";
 
   private static final int COPY_BYTES = 256 << 10;
@@ -46,7 +46,7 @@ public final class StateDirectory {
   public String recoverCurrent(long loggedIndex) throws IOException {
     disk.createDirectories(DataLayout.STATE);
     disk.syncDirectory(
-        DataLayout.MEMBER); // Without this, a crash after WAL truncation could lose the state.
+        DataLayout.MEMBER); // Otherwise a crash after WAL truncation could lose the state store.
     if (loggedIndex > 0 && disk.exists(directoryOf(loggedIndex))) {
       finishInstall(loggedIndex);
     }

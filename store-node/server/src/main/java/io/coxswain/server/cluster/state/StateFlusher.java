@@ -133,7 +133,8 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   private void compactFiles() {
     try {
       long before = state.bytesOnDisk();
-      // A request queued during the previous compaction has little left to reclaim.
+      // Skip the compaction if it would reclaim less than 1 %, as when it was requested during the
+      // previous one.
       boolean done = state.deletedBytes() < before / 100;
       if (!done && disk.hasSpaceFor(state.unflushedBytes())) {
         state.compactFiles();
@@ -143,7 +144,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
             .log("rewrote the state store's files to reclaim disk space");
       }
     } catch (IOException failed) {
-      // Not fatal. If the disk is broken, the next flush fails.
+      // A failed compaction is not fatal. If the disk is broken, the next flush fails.
       LOG.atWarn()
           .addKeyValue("reason", failed.getMessage())
           .log("failed to reclaim the disk space of deleted data");

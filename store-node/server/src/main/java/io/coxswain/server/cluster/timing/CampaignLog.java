@@ -30,7 +30,7 @@ public final class CampaignLog {
   private final ArrayDeque<Ended> ended = new ArrayDeque<>();
   private final Map<Trigger, Long> counts = new EnumMap<>(Trigger.class);
 
-  /// The last known leader. The field below is the trigger to record if a campaign starts next.
+  /// The ID of the last known leader.
   private long leader;
 
   private Trigger nextTrigger = Trigger.RESTART;
@@ -56,7 +56,9 @@ public final class CampaignLog {
       nextTrigger = Trigger.HAND_OVER;
     } else if (input instanceof Input.Receive(Message.Heartbeat beat)) {
       if (nextTrigger == Trigger.KILLED && beat.from() == leader) {
-        nextTrigger = Trigger.SILENT; // The leader is alive, so a proxy refused the connection.
+        // A heartbeat shows that the leader is alive. The refused connection that suggested its
+        // exit must have come from a proxy.
+        nextTrigger = Trigger.SILENT;
       }
       double share = (double) (nowNanos - beatNanos) / beat.timing().electionNanos();
       if (beat.term() == beatTerm && share > electionTimerUsage(nowNanos)) {

@@ -41,8 +41,8 @@ public final class ContactMeter {
     currentGapNanos = gapNanos;
   }
 
-  /// Records the final gap when this member loses leadership. It counts as a peak but not as a
-  /// delay, because no timeout would have helped against a lost quorum.
+  /// Records the last quorum contact gap when this member loses leadership. The gap counts in
+  /// [#peakStats] but not in [#delays], because no timeout would have helped against a lost quorum.
   public void onLeadershipLost() {
     if (currentGapNanos > 0) {
       peaks.record(currentGapNanos);
@@ -71,8 +71,9 @@ public final class ContactMeter {
     expectedGapNanos = nanos;
   }
 
-  /// The amounts by which the last hour's gaps exceeded the expected gap. Subtracting it keeps a
-  /// long heartbeat interval from looking like a delay that justifies long timeouts.
+  /// Returns how far the last hour's contact gaps exceeded the expected gap. Only the excess
+  /// counts, so that a long heartbeat interval does not look like a delay that justifies long
+  /// timeouts.
   public Peaks delays(long nowNanos) {
     return delays.summary(nowNanos);
   }

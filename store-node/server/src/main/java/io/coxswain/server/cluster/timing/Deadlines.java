@@ -55,7 +55,8 @@ public final class Deadlines {
 
   private static final Duration DRAIN_MIN = Duration.ofMillis(300);
 
-  /// A request at a follower takes two round trips, and may wait for one that is in progress.
+  /// The round trips allowed for a client request. A request to a follower takes two, and may first
+  /// have to wait for a round trip that is already in progress.
   private static final int REQUEST_ROUND_TRIPS = 3;
 
   private volatile Duration election;

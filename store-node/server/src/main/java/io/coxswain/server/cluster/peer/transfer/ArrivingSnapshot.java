@@ -180,7 +180,8 @@ public final class ArrivingSnapshot {
     try {
       sync.run();
     } catch (IOException failed) {
-      // The page cache may show bytes that the disk has lost, so no transfer may resume from them.
+      // Delete the files so that no transfer resumes from them. After a failed fsync, the page
+      // cache may show bytes that the disk has lost.
       discard();
       throw new StoreFault(
           FaultCode.STATE_WRITE_FAILED,
@@ -209,7 +210,7 @@ public final class ArrivingSnapshot {
     try {
       disk.delete(directory);
     } catch (IOException _) {
-      // The next transfer deletes the directory.
+      // A failed deletion is harmless, because the next transfer deletes the directory.
     }
   }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Limits and file helpers that the sender and the receiver of a snapshot share.
 public final class SnapshotFiles {
-  /// Small enough that a lost connection is noticed soon, large enough to keep a fast link busy.
+  /// The size of a snapshot chunk. It is small enough that a lost connection is noticed soon, and
+  /// large enough to keep a fast link busy.
   public static final int CHUNK_BYTES = 256 << 10;
 
   static final int FILES_MAX = 100_000;
@@ -52,7 +53,8 @@ public final class SnapshotFiles {
         file.close();
       }
     } catch (IOException _) {
-      // Safe to ignore: the file was either only read, or is verified before it is reused.
+      // A failed close is harmless: the file was either only read, or is verified before it is
+      // reused.
     }
   }
 

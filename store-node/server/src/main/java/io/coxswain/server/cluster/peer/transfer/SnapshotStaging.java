@@ -124,7 +124,7 @@ public final class SnapshotStaging {
     try {
       disk.delete(root);
     } catch (IOException _) {
-      // The next transfer deletes the files.
+      // A failed deletion is harmless, because the next transfer deletes the files.
     }
   }
 }
