@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Measures the WAL disk: the duration of each fsync, and the age of the oldest entry that waits
 /// for one. Thread-safe.
 public final class DiskMeter {
-  /// With fewer samples, the p99 is little more than the slowest fsync.
+  /// The minimum number of fsyncs for reporting a p99. With fewer, the p99 is little more than the
+  /// slowest fsync.
   private static final int SYNCS_FOR_P99 = 200;
 
   private static final int SYNCS_MIN = 5;
@@ -50,8 +51,8 @@ public final class DiskMeter {
     return new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
   }
 
-  /// Sets whether the member is starting or catching up. Slow fsyncs from that period are discarded
-  /// afterwards, like the pauses that may explain them.
+  /// Sets whether the member is starting or catching up. When that period ends, its slow fsyncs are
+  /// discarded, as are the process pauses that may have caused them.
   void setSettling(boolean settling) {
     if (stalls.isSettling() && !settling) {
       lastMinute = oneMinuteHistogram(clock);
@@ -92,7 +93,7 @@ public final class DiskMeter {
     long now = clock.nanoTime();
     synchronized (waiting) {
       while (!waiting.isEmpty() && waiting.getFirst().sequence() <= sequence) {
-        // A disk may stall in the write as well as in the sync.
+        // Time the whole batch, because a disk may stall in the write as well as in the fsync.
         stalls.record(now, Math.min(now - waiting.removeFirst().atNanos(), now - persistedNanos));
         persistedNanos = now;
       }

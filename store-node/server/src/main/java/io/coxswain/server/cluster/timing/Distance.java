@@ -15,11 +15,12 @@ public final class Distance {
   private static final int SECONDS_MIN = 3;
   private static final long WINDOW_NANOS = WINDOW_SECONDS * 1_000_000_000L;
 
-  /// The smallest RTT increase that counts, because slow processes can cause smaller ones. A real
-  /// increase below this affects no timeout, and shows once the kernel's minimum catches up.
+  /// RTT increases up to this size are ignored, because a slow process can cause them. A real
+  /// increase this small affects no timeout, and is reported once the kernel's minimum RTT rises.
   private static final long RISE_NANOS_MIN = 10_000_000;
 
-  /// Linux delays an acknowledgement by about 40 ms at most, so a slow process adds no more than this to the kernel's round trips.
+  /// The most that a slow process can add to the kernel's RTT. Linux delays a TCP acknowledgement
+  /// by about 40 ms at most.
   private static final long DELAYED_ACK_NANOS = 50_000_000;
 
   private final WindowedMinimum echoes = new WindowedMinimum(WINDOW_SECONDS);
@@ -71,7 +72,7 @@ public final class Distance {
       return OptionalLong.of(echo);
     }
     long rise = ceiling - floor;
-    // A longer path delays every echo equally, whereas CPU waits vary.
+    // Similar echo times indicate a longer network path, because delays from CPU waits would vary.
     boolean steady = echoes.nthSmallest(SECONDS_MIN - 1) - echo < echo / 4;
     boolean risen = rise > DELAYED_ACK_NANOS || (rise > RISE_NANOS_MIN && steady);
     return OptionalLong.of(risen && !kernelMinimumIsFresh ? ceiling : floor);

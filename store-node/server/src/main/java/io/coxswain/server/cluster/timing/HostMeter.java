@@ -146,7 +146,7 @@ public final class HostMeter {
     }
   }
 
-  /// Splits off only the file's first tokens, because `/proc/stat` has thousands.
+  /// Reads a file and splits only its beginning into tokens, because `/proc/stat` has thousands.
   private List<String> readTokens(String path) {
     return List.of(SEPARATORS.split(readText(path), 24));
   }

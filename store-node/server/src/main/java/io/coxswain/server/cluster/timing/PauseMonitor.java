@@ -23,8 +23,9 @@ public final class PauseMonitor implements Lane<Void> {
   private static final long QUIET_PERIOD_NANOS = 4 * PERIOD_NANOS;
   private static final long QUIET_AFTER_NANOS = 300_000_000_000L;
 
-  /// The thread uses the longer interval only below this mean delay, which equals a run-queue share
-  /// of 5 %. The diagnosis assumes [#PERIOD_NANOS] when it evaluates higher shares.
+  /// The thread uses the longer wake-up interval only while its mean wake-up delay is below this
+  /// value, which equals waiting for a CPU 5 % of the time. Above that, the diagnosis assumes that
+  /// the thread wakes every [#PERIOD_NANOS].
   private static final long ON_TIME_NANOS = PERIOD_NANOS / 20;
 
   private static final int MEAN_WAKE_UPS = 128;
@@ -41,7 +42,8 @@ public final class PauseMonitor implements Lane<Void> {
   private long meanLateNanos;
   private long quietAtNanos;
 
-  /// The first wake-up is ignored, because its delay is the thread's startup time.
+  /// Whether the thread has woken before. The delay of the first wake-up is ignored, because it is
+  /// the thread's startup time.
   private boolean started;
 
   public PauseMonitor(Clock clock, HostFiles files) {
@@ -116,7 +118,7 @@ public final class PauseMonitor implements Lane<Void> {
     return peaks.summary(nowNanos);
   }
 
-  /// The part of the pauses that was spent waiting for a CPU.
+  /// Returns the meter for how much of each pause was spent waiting for a CPU.
   public RunQueueMeter runQueue() {
     return runQueue;
   }

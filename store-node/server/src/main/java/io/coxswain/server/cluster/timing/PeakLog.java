@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// Records durations above a threshold, with timestamps. Samples within one second are merged into
 /// one peak, because a single pause delays many responses. Thread-safe.
 public final class PeakLog {
-  /// Shorter delays are normal scheduling noise.
+  /// Delays up to this length are normal scheduling noise.
   public static final Duration NOISE = Duration.ofMillis(20);
 
   /// The maximum number of peaks in the summary's tail statistics. Earlier releases tune timeouts
@@ -35,7 +35,8 @@ public final class PeakLog {
     this.windowNanos = window.toNanos();
   }
 
-  /// Records a duration if it exceeds the threshold. Other calls take no lock.
+  /// Records a duration if it exceeds the threshold. A shorter one is ignored without taking the
+  /// lock.
   public void record(long nowNanos, long nanos) {
     if (nanos > thresholdNanos) {
       add(nowNanos, nanos);
@@ -96,9 +97,9 @@ public final class PeakLog {
         .build();
   }
 
-  /// Finds the largest peaks that still recur, by halving the size threshold until the peaks above
-  /// it form an ongoing series. Old large peaks then do not hide a current problem, and current
-  /// noise does not keep an old problem alive.
+  /// Finds the largest peaks that keep recurring. The search halves a size threshold until the
+  /// peaks above it form an ongoing series. This way, old large peaks do not hide a current
+  /// problem, and small recent peaks do not make a past problem look current.
   ///
   /// @return the median size of the series, with the timestamp of its oldest peak
   private Peak recurringPeak(List<Peak> all, long longest, long nowNanos) {

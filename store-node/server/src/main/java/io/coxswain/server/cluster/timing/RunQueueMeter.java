@@ -16,10 +16,11 @@ public final class RunQueueMeter {
   /// The file that gives the calling thread's CPU time, run queue time and number of time slices.
   private static final String SCHEDSTAT = "/proc/thread-self/schedstat";
 
-  /// The interval between reads. It bounds how much earlier CPU wait can be attributed to a pause.
+  /// The interval between reads of the scheduler statistics. All CPU wait since the last read can
+  /// be attributed to a pause, so a short interval limits the error.
   private static final long READ_NANOS = 200_000_000;
 
-  /// Caps the contribution of one pause to the stopped share. A single safepoint in a CPU-starved
+  /// The most that one pause counts towards [#stoppedShare()]. A single safepoint in a CPU-starved
   /// JVM can last many seconds, and must not look like frequent freezes.
   private static final long STOP_NANOS_MAX = 1_000_000_000;
 

@@ -34,8 +34,8 @@ final class SettledPeaks {
     Objects.requireNonNullElse(whileSettling, settled).record(nowNanos, nanos);
   }
 
-  /// Summarizes the peaks. While the member is settling, it uses the peaks of that period if they
-  /// are worse.
+  /// Summarizes the peaks. While the member is starting or catching up, returns the peaks of that
+  /// period if they are worse than the others.
   Peaks summary(long nowNanos) {
     Peaks lasting = settled.summary(nowNanos);
     PeakLog temporary = whileSettling;

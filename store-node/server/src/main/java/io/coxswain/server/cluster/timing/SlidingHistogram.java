@@ -9,10 +9,10 @@ import java.util.Arrays;
 public final class SlidingHistogram {
   private static final int BUCKETS_PER_DOUBLING_BITS = 4;
 
-  /// Everything up to 2^10 ns, a microsecond, is one bucket.
+  /// All durations up to 2^10 ns (about a microsecond) share the first bucket.
   private static final int SMALLEST_BITS = 10;
 
-  /// Everything beyond 2^37 ns, two minutes, is one bucket.
+  /// All durations above 2^37 ns (about two minutes) share the last bucket.
   private static final int LARGEST_BITS = 37;
 
   private static final int BUCKETS =

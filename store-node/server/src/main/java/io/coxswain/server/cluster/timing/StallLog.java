@@ -33,7 +33,8 @@ public final class StallLog {
   /// The recorded stalls, newest first.
   private final ArrayDeque<Stall> stalls = new ArrayDeque<>();
 
-  /// When the next response of a quorum is due; meaningful while `inContact`.
+  /// The time at which the leader expects the next response from a quorum. Updated while
+  /// `inContact` is true.
   private long dueNanos;
 
   private boolean inContact;
@@ -83,7 +84,8 @@ public final class StallLog {
     }
     boolean leads = change.role() == RoleKind.LEADER;
     if (stepDownCause != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
-      // If this member was re-elected, a different leader would not have shortened the stall.
+      // If this member was re-elected, attribute the stall to the quorum: a different leader would
+      // not have shortened it.
       record(new Stall(leads ? Kind.QUORUM_GAP : stepDownCause, nowNanos, nowNanos - dueNanos));
     }
     stepDownCause = null;

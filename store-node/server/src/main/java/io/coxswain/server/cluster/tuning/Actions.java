@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 final class Actions {
   private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
 
-  /// One round trip for the vote, plus a margin for two fsyncs and a new connection.
+  /// The time allowed for an election, in round trips: one for the vote, and the rest as a margin
+  /// for two fsyncs and a new connection.
   private static final int ROUND_TRIPS_PER_CAMPAIGN = 3;
 
   private final Mailbox<ConsensusEvent> consensus;

@@ -53,8 +53,8 @@ final class LeaderMoves {
     if (tieBreaker && cluster.isLeader() && status.term() != attemptTerm) {
       allowedFromNanos = nowNanos;
     }
-    // A tie-breaker transfers at once, so it cannot use the previous round's commit index to find
-    // the voters that keep up.
+    // Find the voters that have reached the previous round's commit index. A tie-breaker gives up
+    // leadership in its first round, so it uses the current commit index instead.
     List<Long> caughtUp =
         tieBreaker
             ? votersCaughtUpTo(status, status.commit())
@@ -75,8 +75,8 @@ final class LeaderMoves {
     });
   }
 
-  /// Removes the voters that the health check marks as ineligible to lead. A transfer to one of
-  /// them would undo the health check's own transfer to the best-connected voter.
+  /// Removes the voters that the health check marks as ineligible to lead. The health check moves
+  /// leadership to the best-connected voter, and a transfer to a marked voter would undo that.
   private List<Long> filterEligibleVoters(List<Long> voters) {
     List<Long> ineligible = health.get().getIneligibleIdsList();
     return voters.stream().filter(id -> !ineligible.contains(id)).toList();

@@ -17,7 +17,8 @@ public final class QueueMeter {
   private final PendingRequests<?> proposed;
   private final PeakLog backlog = new PeakLog(PeakLog.NOISE, Duration.ofMinutes(5));
 
-  /// An index that has been ready to apply since `dueNanos`.
+  /// The log index that is used to measure apply lag. Its entry has been ready to apply since
+  /// `dueNanos`.
   private long dueIndex;
 
   private long dueNanos;

@@ -183,8 +183,8 @@ public final class Tuner implements Lane<Tuner.Event> {
         .toList();
   }
 
-  /// Requests the Raft status. The request is queued with client requests, so its latency measures
-  /// their queueing delay.
+  /// Starts a tuning round by requesting the Raft status. This request waits in the same queue as
+  /// client requests, so its latency shows how long they wait.
   private void beginRound(long nowNanos) {
     if (!statusRequested) {
       CompletableFuture<RaftStatus> response = new CompletableFuture<>();
@@ -227,8 +227,9 @@ public final class Tuner implements Lane<Tuner.Event> {
     member.measured().meters().contact().setExpectedGap(expectedGapNanos(status));
   }
 
-  /// The expected gap in quorum contact until the next round. It assumes the worst case: a newly
-  /// proposed heartbeat interval takes effect, and the quorum needs the farthest voter.
+  /// Returns the longest time between quorum responses that is normal until the next round: one
+  /// heartbeat interval plus one round trip. It assumes the worst case, in which a proposed longer
+  /// interval takes effect and the quorum needs the farthest voter.
   private long expectedGapNanos(RaftStatus status) {
     var timing = status.timing().current();
     long proposed =

@@ -105,9 +105,10 @@ public final class TuningHistory {
                   .setElectionMillis(millis(timing.electionNanos()))
                   .build()));
     }
-    // The proposal can arrive after the change. A manual change can also take the proposal's epoch,
-    // so the values must match too.
-    // The first reason stays: the leader later rewrites it to say why it keeps the timeouts.
+    // Copy the reason from the planner's proposal, which can arrive after the timeouts have
+    // changed. Compare the values as well as the epoch, because a manual change may have used that
+    // epoch. Never overwrite a reason: the leader later changes the text to explain why it keeps
+    // the timeouts.
     Dated<TimingEpoch> last = epochs.removeLast();
     TimingEpoch.Builder epoch = last.value().toBuilder();
     if (epoch.getReason().isEmpty()

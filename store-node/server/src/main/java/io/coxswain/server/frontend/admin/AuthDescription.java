@@ -22,8 +22,8 @@ final class AuthDescription {
   }
 
   static DescribeAuthResponse of(AuthReads auth) {
-    // Read the revision first. After a concurrent change it is then stale, so the caller fetches
-    // the description again.
+    // Read the auth revision first. If users or roles change during this method, the caller sees an
+    // outdated revision and fetches the description again.
     DescribeAuthResponse.Builder response =
         DescribeAuthResponse.newBuilder().setSummary(summary(auth));
     for (String name : auth.users().getUsersList()) {

@@ -32,8 +32,8 @@ public record CoordinationAdmin(
           "the coordination record has %d bytes, and the limit is %d"
               .formatted(request.getContent().size(), CONTENT_BYTES_MAX));
     }
-    // The read lets this member catch up if the feature level was just raised through another
-    // member.
+    // If the feature level seems too low, catch up with a linearizable read first. The level may
+    // just have been raised through another member.
     return isSupported() ? propose(request) : read().thenCompose(_ -> propose(request));
   }
 

@@ -73,7 +73,7 @@ public final class PeerAdmin {
       return reject(
           call, Status.UNAVAILABLE, "this member is starting; retry, or call another one");
     }
-    @SuppressWarnings("unchecked") // The name of a method determines its types.
+    @SuppressWarnings("unchecked") // The same method name implies the same message types.
     var handler = (ServerCallHandler<Q, R>) member.admin().getMethod(method).getServerCallHandler();
     return handler.startCall(call, headers);
   }

@@ -13,9 +13,10 @@ import java.util.concurrent.CompletableFuture;
 /// behind them.
 public interface Timings {
 
-  /// Proposes `next`, whose epoch must follow the one that the caller saw. Returns the timing in
-  /// effect after the proposal is applied, which is `next` unless a concurrent change won. Fails
-  /// with `RequestFailed`.
+  /// Proposes new timeouts. The epoch of `next` must follow the epoch that the caller last read.
+  ///
+  /// @return the timing in effect after the proposal is applied, which is `next` unless a
+  ///     concurrent change was applied first; on an error, the future fails with `RequestFailed`
   CompletableFuture<SetTimingResponse> propose(Timing next);
 
   /// Returns why this member's measurements rule out `next`, or empty if it may be proposed.

@@ -155,8 +155,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     }
   }
 
-  /// Changes a password. If the request has no plain password, its hash is stored. If it has
-  /// neither, the user cannot log in with a password.
+  /// Changes a password. If the request has no plaintext password, the hash in the request is
+  /// stored. If it has neither, the user cannot log in with a password.
   @Override
   public void userChangePassword(
       AuthUserChangePasswordRequest request,
@@ -235,8 +235,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     read(client, request, AuthReads::roles);
   }
 
-  /// Issuing a simple token is a write, so it is scheduled against the share of the user whose
-  /// password was verified.
+  /// Returns a proposer for logins that goes through the write scheduler. Issuing a `simple` token
+  /// is a Raft write, so it is charged to the user who logs in.
   private Proposals scheduledProposals() {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     Executor loop = replies.loops().current();

@@ -139,7 +139,8 @@ public final class ClientApi {
     usage = new UsageService(backend, access, replies, measuring.clock());
     facts = backend.facts();
     redirects = new Redirects(redirect, facts, loops, metrics, measuring.clock());
-    // Interceptors run in reverse order, so calls that `gate` or `callers` reject are counted too.
+    // The last interceptor runs first, so the metrics also count calls that `gate` or `callers`
+    // reject.
     services =
         plain.stream()
             .map(service ->
@@ -227,7 +228,8 @@ public final class ClientApi {
         serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
-  /// Releases the queued writes of paced users, up to each user's allowance.
+  /// Lets the queued writes of CPU-throttled users proceed, as far as each user's CPU allowance
+  /// permits.
   public void releasePacedWrites() {
     scheduled.releasePacedWrites();
   }

@@ -51,8 +51,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   private record Renewal(long leaseId, ResponseHeader header, CompletableFuture<Long> seconds) {}
 
-  /// @param pool is shared by all streams of the member
-  /// @param renew takes the ID of a lease, and returns its TTL
+  /// @param pool the renewal slots that all streams of this member share
+  /// @param renew renews the lease with the given ID, and returns its TTL
   KeepAliveStream(
       RenewalPool pool,
       LongFunction<CompletableFuture<Long>> renew,

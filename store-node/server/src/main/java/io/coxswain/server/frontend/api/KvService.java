@@ -212,9 +212,9 @@ final class KvService extends KVGrpc.KVImplBase {
         : awaitReadIndex(request);
   }
 
-  /// Waits for ReadIndex, and rejects the read unless this cluster is a primary, because a cluster
-  /// that follows another one lags behind it. The role is checked after the wait, so that every
-  /// member serves reads as soon as the switchover is committed.
+  /// Waits for ReadIndex, and then rejects the read unless this cluster is a primary. A cluster
+  /// that replicates from another one would return stale data. Checking the role after the wait
+  /// lets every member serve reads as soon as a switchover is committed.
   private CompletableFuture<Void> awaitReadIndex(Message request) {
     return reads
         .awaitReadIndex()
@@ -226,9 +226,9 @@ final class KvService extends KVGrpc.KVImplBase {
         });
   }
 
-  /// Rejects a linearizable range on a learner, which serves only serializable ranges. `CallGate`
-  /// rejects the other calls that a learner does not serve, because the method name identifies
-  /// them.
+  /// Rejects a linearizable range on a learner, which serves only serializable ranges. This check
+  /// needs the request. `CallGate` rejects a learner's other unsupported calls by their method
+  /// name.
   private void rejectIfLinearizableOnLearner(RangeRequest request) {
     if (facts.isLearner() && !request.getSerializable()) {
       throw new RequestFailed(WireError.NOT_SUPPORTED_FOR_LEARNER);

@@ -3,8 +3,8 @@ package io.coxswain.server.frontend.api;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.limits.memory.Holdings;
 
-/// Limits the concurrent lease renewals of all keep-alive streams. When the pool is full, a holder
-/// with few renewals can still borrow from a reserve. Thread-safe.
+/// Limits the concurrent lease renewals of all keep-alive streams. When the pool is full, a user or
+/// connection with few renewals can still borrow slots from a reserve. Thread-safe.
 final class RenewalPool {
   static final int SIZE = 4096;
   static final int RESERVED_PER_HOLDER = 256;

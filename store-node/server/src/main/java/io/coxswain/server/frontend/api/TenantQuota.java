@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 /// The limits are checked again when an entry is applied. If only one branch of a transaction
 /// exceeds them, that later check decides.
 final class TenantQuota {
-  /// Large tenants with limits cannot use the last fifth of the key index. A full index raises NOSPACE for everybody, and long keys can
-  /// fill it well within a limit on bytes.
+  /// Reserves the last fifth of the key index: large tenants that have limits cannot add keys
+  /// there. A tenant with long keys could otherwise fill the index without reaching its byte limit,
+  /// which raises NOSPACE for all clients.
   private static final int INDEX_RESERVE_DIVISOR = 5;
 
   private static final CompletableFuture<Void> ADMITTED = CompletableFuture.completedFuture(null);
@@ -69,8 +70,8 @@ final class TenantQuota {
   }
 
   /// Counts the exceeded limits in the metrics, and rejects the write if one of them is enforced.
-  /// For a write that will be proposed, only key memory is counted here: the applier counts the
-  /// other resources.
+  /// If the write is accepted, only the key memory limit is counted here, because the other limits
+  /// are counted when the write is applied.
   private void recordAndEnforceLimits(List<TenantExcess> excesses) {
     boolean rejected = TenantExcess.anyEnforced(excesses);
     for (TenantExcess excess : excesses) {
@@ -117,8 +118,10 @@ final class TenantQuota {
   }
 
   /// Returns `excesses` plus an entry for each tenant that uses too much of the key index to add
-  /// keys. Members differ in memory, so this check cannot run at apply time, when the branch is
-  /// known. `demand` therefore holds the puts of all branches.
+  /// keys.
+  ///
+  /// Members differ in memory, so this check must run before proposing. It is not known yet which
+  /// transaction branch will run, so `demand` includes the puts of all branches.
   private List<TenantExcess> withKeyMemoryExcesses(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);

@@ -91,8 +91,9 @@ final class WritePipeline {
       write.validation.run();
       return PASSED;
     } catch (RequestFailed invalid) {
-      // etcd reports a full store before an invalid request. With authentication enabled, only an
-      // authorized caller may raise the alarm, so the invalid request comes first.
+      // If the request is invalid and the store is also full, etcd reports NOSPACE. Do the same
+      // only if authentication is disabled: the caller is not authorized yet, and so must not raise
+      // the alarm.
       if (access.isAuthDisabled() && quota.isExceededBy(write.storedBytes)) {
         return quota.raiseAlarmAndReject();
       }
@@ -130,8 +131,8 @@ final class WritePipeline {
                 writes.proposeAuthorized(
                     write.caller, write.kind, write.request, write.call.writeClaim()));
     ResponsePermit permit = write.permit;
-    // Start the permit's stall timer once the write is applied. A client that then does not read
-    // its response can lose the permit.
+    // Start the timeout for reading the response once the write is applied. A client that does not
+    // read in time can lose the response and its reserved memory.
     return permit == null ? applied : applied.whenComplete((_, _) -> permit.recordProgress(0));
   }
 

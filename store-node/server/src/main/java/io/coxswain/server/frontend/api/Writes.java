@@ -17,7 +17,8 @@ import io.coxswain.server.statemachine.validation.RequestChecks;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Proposes requests. Those that need the quota or memory for their response come through [WritePipeline].
+/// Proposes requests to Raft. A request that needs a quota check or memory for its response passes
+/// through [WritePipeline] first.
 final class Writes {
   private final Proposals proposals;
   private final Access access;
@@ -38,7 +39,7 @@ final class Writes {
     this.times = times;
   }
 
-  /// Returns the request timer, which reads use too.
+  /// Returns the latency metrics, which writes and reads share.
   RequestTimes requestTimes() {
     return times;
   }
@@ -48,7 +49,8 @@ final class Writes {
     return propose(caller, kind, request, new WriteClaim());
   }
 
-  /// Like [#propose], for the request of the current call. A redirect can withdraw the request.
+  /// Proposes the request of the current gRPC call, like [#propose]. The write can be withdrawn if
+  /// its client is redirected to another member.
   CompletableFuture<Applied> proposeForCurrentCall(RequestKind kind, MessageLite request) {
     return propose(
         CallerIdentity.current(), kind, request, ChunkedResponses.current().writeClaim());
@@ -82,8 +84,9 @@ final class Writes {
     return role.get().isPrimary() ? result : result.exceptionallyCompose(this::translateRoleError);
   }
 
-  /// Replaces `NOT_CAPABLE` with the error for the cluster's role. The role is not checked before
-  /// proposing, because this member may not have applied a promotion yet.
+  /// Replaces `NOT_CAPABLE` with the error that says that this cluster is not a primary. The role
+  /// is not checked before proposing, because this member may not have applied the cluster's
+  /// promotion yet.
   private CompletableFuture<Applied> translateRoleError(Throwable failure) {
     if (Causes.unwrap(failure) instanceof RequestFailed failed
         && failed.error() == WireError.NOT_CAPABLE) {

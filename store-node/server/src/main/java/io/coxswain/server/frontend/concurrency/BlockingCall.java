@@ -36,7 +36,7 @@ final class BlockingCall<R extends MessageLite> {
   private final long baseBytes;
   private final ResponseBudget responseBudget;
 
-  // Guarded by this.
+  // The thread that serves the call. Guarded by `this`.
   private @Nullable Thread thread;
   private boolean aborted;
 

@@ -104,7 +104,8 @@ final class ContenderQueue {
         RequestOp.newBuilder()
             .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(own))
             .build();
-    // The same transaction finds the owner, so that a free lock takes a single write.
+    // Read the current owner in the same transaction, so that acquiring a free lock takes a single
+    // write.
     RequestOp owner =
         RequestOp.newBuilder()
             .setRequestRange(contendersQuery().setSortOrder(SortOrder.ASCEND).setKeysOnly(true))

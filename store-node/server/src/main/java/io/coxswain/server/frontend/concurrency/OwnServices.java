@@ -27,7 +27,8 @@ final class OwnServices {
 
   /// @param services an in-process channel to the services
   /// @param caller the identity with which the calls are made
-  /// @param cleanup permits deleting the caller's key after a failure; a redirect withdraws it
+  /// @param cleanup the permission to delete the caller's key after a failure, which is withdrawn
+  ///     if the client is redirected
   OwnServices(Channel services, CallerIdentity caller, WriteClaim cleanup) {
     this.cleanup = cleanup;
     this.channel = caller.attachTo(services);

@@ -118,7 +118,7 @@ public final class ClientGateway {
         .forEach(services::add);
     inProcess =
         InProcessServerBuilder.forName(name).directExecutor().addServices(services).build().start();
-    var _ = toServices.getState(true); // Connect eagerly.
+    var _ = toServices.getState(true); // Connect now instead of on the first call.
 
     MemberHealth health = new MemberHealth(backend.facts(), backend.reads(), backend.kv());
     Runnable tick =
@@ -181,9 +181,9 @@ public final class ClientGateway {
         LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::maxConnections);
   }
 
-  /// Returns a channel that never goes idle, so that it opens every call on the calling thread,
-  /// where `ChunkSink.OPENING` identifies the client. A channel that is connecting may open a call
-  /// on another client's thread.
+  /// Returns an in-process channel that never goes idle. A connected channel opens each call on the
+  /// calling thread, where `ChunkSink.OPENING` identifies the client. A reconnecting channel could
+  /// open the call on another client's thread.
   private static ManagedChannel channelTo(String name) {
     return InProcessChannelBuilder.forName(name)
         .directExecutor()

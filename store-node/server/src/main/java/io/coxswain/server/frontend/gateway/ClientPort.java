@@ -19,7 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// One listening address that speaks gRPC and, unless HTTP has a port of its own, HTTP/1.1 and JSON over either.
+/// A listening port that serves gRPC. Unless HTTP has a separate port, it also serves the HTTP
+/// endpoints and the JSON API, over HTTP/1.1 or HTTP/2.
 public final class ClientPort {
   /// A connection is closed if it has not sent a complete preface within this time. The value is
   /// etcd's TLS handshake timeout.

@@ -252,7 +252,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     @Override
     public void send(ByteString chunk, ChunkWriteListener sent) {
       ByteBuffer[] parts = chunk.asReadOnlyByteBufferList().toArray(ByteBuffer[]::new);
-      ByteBuf data = Unpooled.wrappedBuffer(parts.length, parts); // Does not copy.
+      // Wraps the chunk without copying.
+      ByteBuf data = Unpooled.wrappedBuffer(parts.length, parts);
       var _ =
           h2.encoder()
               .writeData(context, streamId, data, 0, false, context.newPromise())

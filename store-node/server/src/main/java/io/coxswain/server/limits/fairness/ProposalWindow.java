@@ -22,15 +22,16 @@ final class ProposalWindow {
   private static final long SLACK_NANOS = Duration.ofMillis(1).toNanos();
   private static final long ROUND_NANOS_MIN = Duration.ofMillis(20).toNanos();
 
-  /// A probe takes two rounds, because the first may still queue behind other members' writes.
+  /// The number of rounds for measuring the baseline latency. Two are needed, because writes in the
+  /// first round may still queue behind other members' writes.
   private static final int PROBE_ROUNDS = 2;
 
   /// The number of rounds between probes. The resulting period in milliseconds is rounded down to a
   /// power of two, so that the probes of members with different periods still coincide.
   private static final int PERIOD_ROUNDS = 64;
 
-  /// Sets the minimum size after a round that did not fill the window: [#MIN] plus one write for
-  /// each such interval of baseline latency. That leaves capacity for a burst.
+  /// A window that was not filled keeps capacity for a burst of writes. Its size is at least
+  /// [#MIN], plus one write per this many nanoseconds of baseline latency.
   private static final long BURST_NANOS_PER_WRITE = Duration.ofMillis(1).toNanos();
 
   private final Clock clock;
@@ -44,7 +45,7 @@ final class ProposalWindow {
   private long latencySumNanos;
   private int samples;
 
-  /// The largest cost that was already in flight when a write of this round was proposed.
+  /// The most work that was already in flight when any write of this round was proposed.
   private long peakInFlight;
 
   private boolean wasFull;

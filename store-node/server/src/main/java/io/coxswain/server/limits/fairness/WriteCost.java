@@ -15,7 +15,7 @@ public final class WriteCost {
   private static final long KEY_OPERATION = REQUEST / 4;
 
   /// The cost of an operation on a key range, which can hold any number of keys. It equals the
-  /// smallest proposal window, at which such requests therefore run one at a time.
+  /// smallest proposal window, so range operations run one at a time when the window is that small.
   private static final long RANGE_OPERATION = ProposalWindow.MIN;
 
   private static final long REQUEST_NANOS = 200_000;

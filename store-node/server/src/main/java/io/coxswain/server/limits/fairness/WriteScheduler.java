@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 ///
 /// The queue needs no bound of its own, because every waiting write is an open call, which the gateway accounts for.
 public final class WriteScheduler {
-  /// etcd's Go client does not retry `too many requests`, so a write waits this long before it is rejected.
+  /// How long a write may wait before it is rejected. The wait is long because etcd's Go client
+  /// does not retry after `too many requests`.
   static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
   /// The largest proposal window. Three members with full windows stay below 5000 unapplied
@@ -36,13 +37,14 @@ public final class WriteScheduler {
 
   private final AtomicLong inFlight = new AtomicLong();
 
-  /// Whether writes may be queued. While it is false, writes enter and leave the fixed window
-  /// without the lock. To avoid a lost wakeup, it is set before a write checks for capacity, and
-  /// read after a write frees capacity.
+  /// Whether the queue may hold writes. While this flag is false and the window size is fixed,
+  /// writes are admitted and released without the lock. To avoid a lost wakeup, the flag is set
+  /// before a write checks for capacity, and read after a write frees capacity.
   private volatile boolean contended;
 
-  /// The cost of the writes in flight that bypassed the window. Bypassing saves a quiet flow from
-  /// waiting for another flow's writes to be applied.
+  /// The total cost of the writes in flight that were admitted although the window was full. This
+  /// lets a client that writes little proceed without waiting for other clients' writes to be
+  /// applied.
   private long bypassing;
 
   private long lastAppliedNanos;
@@ -106,7 +108,9 @@ public final class WriteScheduler {
     }
   }
 
-  /// @param flow called only if the window is full
+  /// Admits a write, or queues it if the proposal window is full.
+  ///
+  /// @param flow supplies the write's flow; called only if the window is full or other writes wait
   public Ticket submit(Supplier<Flow> flow, long cost) {
     Ticket ticket = new Ticket(cost);
     boolean adapting = adaptive.getAsBoolean();

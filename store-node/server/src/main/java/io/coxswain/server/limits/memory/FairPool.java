@@ -14,7 +14,7 @@ public final class FairPool {
   private final Holdings<Reservation> holdings = new Holdings<>();
   private long rejected;
 
-  /// The total of the holdings, for readers without the lock.
+  /// The total size of all reservations. It can be read without the lock.
   private volatile long used;
 
   /// @param capacity supplies the capacity, which may change; no net growth is allowed while usage
@@ -43,7 +43,7 @@ public final class FairPool {
     return rejected;
   }
 
-  /// A part of the pool.
+  /// The amount of the pool that is reserved for one resource, such as a stream.
   public final class Reservation {
     private final Holder holder;
     private final Runnable evict;
@@ -93,8 +93,8 @@ public final class FairPool {
     }
   }
 
-  /// Releases the newest reservations of holders that have more than `level`, until `missing` is
-  /// freed. Releases nothing if they cannot cover it.
+  /// Frees the amount `missing` by releasing the newest reservations of holders that use more than
+  /// `level`. Releases nothing if that would not free enough.
   private List<Reservation> reclaimFromLargest(long missing, long level) {
     List<Reservation> taken = new ArrayList<>();
     long freed = 0;

@@ -21,7 +21,7 @@ public final class Ledger {
 
   private final MemoryPlan plan;
 
-  /// Filled in the constructor and read-only afterwards, so it needs no lock.
+  /// The usage of each share. The map is read-only after construction, so it needs no lock.
   private final Map<Share, Account> accounts = new EnumMap<>(Share.class);
 
   private final Map<Share, LongSupplier> measured = new ConcurrentHashMap<>();

@@ -28,7 +28,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// the young generation with only six regions.
   public static final long REGION_BYTES = MIB;
 
-  /// The heap that an entry takes while its payload is only in the WAL.
+  /// The heap memory used by a Raft entry whose payload is only in the WAL.
   private static final long HELD_ENTRY_BYTES = 64;
 
   /// Caps the log tail, because a longer one would only save some WAL reads.
@@ -38,7 +38,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// with a key.
   private static final long ARRAY_OVERHEAD_BYTES = 128;
 
-  /// Larger caches give no measurable benefit.
+  /// Caps the cache budget, because larger caches give no measurable benefit.
   private static final long CACHES_MAX = 32 * MIB;
 
   public MemoryPlan {
@@ -112,9 +112,10 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return inTransitBytes();
   }
 
-  /// Returns the limit for requests whose calls are still open. It is not an additional share:
-  /// under ordinary load, the same bytes count in the request share or the log tail. Only
-  /// long-lived calls use the quarter of the heap that is left for the garbage collector.
+  /// Returns the memory limit for requests whose calls are still open. No heap is set aside for it,
+  /// because under ordinary load the same bytes already count as incoming requests or recent Raft
+  /// entries. Only long-lived calls need extra memory, which comes from the quarter of the heap
+  /// that is left for the garbage collector.
   public long openRequestBytes() {
     return inTransitBytes() * 3 / 2;
   }
@@ -144,8 +145,9 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return whole < REGION_BYTES / 2 ? length : Math.ceilDiv(whole, REGION_BYTES) * REGION_BYTES;
   }
 
-  /// Data in transit must fit both the heap and the socket buffers. Requests, responses and watches
-  /// each get a quarter of the buffers, and the last quarter is for peers.
+  /// Returns the budget that requests, responses and watches each get. Their data must fit both the
+  /// heap and the socket buffers. Each gets at most a quarter of the buffers, and the last quarter
+  /// is for peer traffic.
   private long inTransitBytes() {
     return Math.min(heapBytes / 16, directBytes / 4);
   }

@@ -29,11 +29,12 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
       long starvedNanos,
       long timeoutNanos) {}
 
-  /// The pool's state for one request or response. Owners extend it to save an allocation.
+  /// The pool's state for one request or response. Callers subclass it to save an allocation.
   public abstract static class Entry {
     public final Holder holder;
 
-    /// When the entry was granted or its client last made progress. The owner advances it.
+    /// When the entry was granted memory or its client last made progress. Subclasses update it on
+    /// progress.
     protected long progressNanos;
 
     /// When the entry was queued or, once it is granted, when it was granted.
@@ -57,7 +58,8 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
   private final Limits limits;
   private final LongSupplier nanoTime;
 
-  /// Continuations and new entries are served alternately, so that neither can starve the other.
+  /// The waiting entries that continue a transfer, such as the next chunk of a response. They are
+  /// served alternately with new entries, so that neither kind can starve the other.
   private final FairQueue<T> continuations = new FairQueue<>();
 
   private final FairQueue<T> newEntries = new FairQueue<>();
@@ -105,7 +107,8 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
     }
   }
 
-  /// Removes a new entry from the queue, and returns whether it was waiting.
+  /// Removes an entry from the queue, and returns whether it was waiting. An entry that continues a
+  /// transfer cannot be cancelled.
   public boolean cancel(T entry) {
     newEntries.remove(entry.holder, entry);
     return newEntriesByAge.remove(entry);
@@ -152,7 +155,7 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
     return List.copyOf(granted);
   }
 
-  /// Returns the waiting entries that the owner must cancel and reject.
+  /// Returns the entries that have waited too long. The caller must cancel and reject them.
   public List<T> timedOutEntries() {
     return entriesOlderThan(limits.timeoutNanos, newEntries.stream()).toList();
   }
@@ -163,13 +166,15 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
     return entriesOlderThan(limits.congestedNanos, waiting).mapToLong(Entry::bytes).sum();
   }
 
-  /// Returns the oldest starved entry of each holder, in round-robin order.
+  /// Returns each holder's oldest waiting entry if it has waited for [Limits#starvedNanos()], in
+  /// round-robin order.
   public List<T> oldestStarvedEntryPerHolder() {
     Stream<T> oldest = newEntries.holderQueues().stream().map(SequencedSet::getFirst);
     return entriesOlderThan(limits.starvedNanos, oldest).toList();
   }
 
-  /// Returns the oldest starved entry whose holder has no memory, or null.
+  /// Returns the oldest entry that has waited for [Limits#starvedNanos()] and whose holder uses no
+  /// memory in this pool, or null.
   public @Nullable T findStarvedEntryOfEmptyHolder() {
     return entriesOlderThan(limits.starvedNanos, newEntriesByAge.stream())
         .filter(each -> holdings.heldBy(each.holder) == 0)
@@ -177,10 +182,12 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
         .orElse(null);
   }
 
-  /// Returns the grants that may be evicted for a starved entry, oldest first. They are the largest
-  /// holder's grants that are at least [Limits#starvedNanos()] old, provided that it holds more
-  /// than both its share and what the starved entry's holder would hold. This catches clients that
-  /// are very slow but never stall.
+  /// Returns the granted entries that may be evicted to make room for `starved`, oldest first. This
+  /// reclaims memory from clients that are very slow but never stall.
+  ///
+  /// The candidates belong to the holder that uses the most memory, and are at least
+  /// [Limits#starvedNanos()] old. That holder must exceed its share, and must use more than the
+  /// holder of `starved` would after the grant.
   public List<T> evictionCandidatesFor(T starved) {
     long level = Math.max(holdings.heldBy(starved.holder) + starved.bytes, limits.share);
     return entriesOlderThan(limits.starvedNanos, holdings.itemsOfLargestHolderAbove(level).stream())
@@ -206,9 +213,11 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
     return null;
   }
 
-  /// Picks the next new entry: FIFO normally, and LIFO under congestion. Under congestion, many of
-  /// the older entries probably belong to stalled clients, and an entry queued behind them would
-  /// time out. Those clients may be many holders, so every second pick is the newest of any holder.
+  /// Picks the next new entry: FIFO normally, and LIFO under congestion.
+  ///
+  /// Under congestion, many older entries probably belong to stalled clients, and an entry queued
+  /// behind them would time out. Stalled clients may also fill the round-robin order, so every
+  /// second pick ignores that order and takes the newest entry overall.
   private @Nullable T nextNewEntry() {
     SequencedSet<T> entries = nextHolderQueue(newEntries);
     if (entries == null) {

@@ -98,8 +98,9 @@ final class Account {
     paced = false;
   }
 
-  /// Whether the account is paced and out of tokens. Waiting also keeps it active and heavy,
-  /// because pacing lowers the measured load of a user who is still flooding.
+  /// Whether the account is throttled and has no tokens left for this work. If so, also marks the
+  /// account as active and heavy, because throttling lowers the measured load of a user who is
+  /// still flooding the member.
   boolean mustWait(Work work) {
     boolean waits = paced && bucket(work).balanceNanos < 0;
     if (waits) {
@@ -142,8 +143,8 @@ final class Account {
     }
   }
 
-  /// Returns the bucket's capacity: the allowance for the time until deferred work runs again, with
-  /// slack for a late timer.
+  /// Returns the token bucket's capacity. It is the CPU time that the account earns between two
+  /// attempts to run deferred work, plus a margin for a late timer.
   private long burstNanos(Work work) {
     long interval = work == Work.WRITE ? Pacing.WRITE_BATCH_NANOS : Pacing.RETRY_NANOS;
     return (long) (bucket(work).allowance * (interval + Pacing.RETRY_NANOS));

@@ -14,7 +14,8 @@ final class DutyCycle {
   /// of its more than ten thread handoffs.
   private static final double TARGET_NANOS = 300_000;
 
-  /// A round's smallest delay, up to this limit, is attributed to timer resolution and subtracted.
+  /// The largest assumed timer resolution. The smallest delay in a round, up to this limit, counts
+  /// as timer error and is subtracted from the mean delay.
   private static final long RESOLUTION_NANOS_MAX = 1_000_000;
 
   /// The growth factor per round, which doubles the duty cycle in about 35 rounds. Growth continues

@@ -88,7 +88,8 @@ public final class Pacer implements Pacing {
 
   @Override
   public void runAndCharge(Holder holder, Work work, Runnable task) {
-    // Measure only if the member is shared, because reading the CPU time is a system call.
+    // Measure CPU time only while users compete for this member, because reading it is a system
+    // call.
     boolean timed = shared;
     long start = timed ? clock.threadCpuNanos() : 0;
     task.run();
@@ -100,10 +101,10 @@ public final class Pacer implements Pacing {
     return pacing ? duty.cpuShare() : 0;
   }
 
-  /// Refills the allowances and adapts them.
+  /// Refills the accounts' token buckets and, at the end of a round, adjusts their CPU allowances.
   ///
-  /// @param delayNanos how much later than requested this call is
-  /// @return the time until the next call
+  /// @param delayNanos how late the timer made this call
+  /// @return the nanoseconds until the next call
   public synchronized long tick(long delayNanos) {
     long now = clock.nanoTime();
     duty.recordDelay(delayNanos);
@@ -174,8 +175,9 @@ public final class Pacer implements Pacing {
     heavy.forEach(account -> account.setAllowances(perWeight));
   }
 
-  /// Returns the minimum allowance: a paced user never gets less of a kind of work than the quiet
-  /// tenant uses. If that tenant is busy too, its total load is the minimum.
+  /// Returns the lowest CPU allowance for a throttled user, per unit of weight. It equals what the
+  /// unthrottled tenant `quiet` uses for this kind of work, or that tenant's total load if it is
+  /// busy too.
   private static double minAllowancePerWeight(Account quiet, Work work) {
     return quiet.cpuLoad() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
   }

@@ -43,7 +43,7 @@ public final class AuthInterceptor implements ServerInterceptor {
           call,
           () -> {
             if (required
-                != MethodAccess.BY_REQUEST) { // Those methods report auth errors themselves.
+                != MethodAccess.BY_REQUEST) { // A BY_REQUEST method reports auth errors itself.
               authorizeMethod(identity, required);
             }
             return identity.startCall(call, headers, next);

@@ -35,9 +35,9 @@ public final class CatchUpInterceptor implements ServerInterceptor {
         facts.whenCaughtUp(), loops, call, () -> startIfJoined(call, headers, next));
   }
 
-  /// Starts the call if this member has joined the cluster, and otherwise rejects all but `Status`.
-  /// The wait for catch-up can time out. A new member may then lack the cluster's keys, and not
-  /// know that authentication is enabled.
+  /// Starts the call if this member has joined the cluster, and otherwise rejects every method
+  /// except `Status`. This check is needed because the wait for catch-up can time out. A new member
+  /// may then lack the cluster's keys, and not know that authentication is enabled.
   private <Q, R> ServerCall.Listener<Q> startIfJoined(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     if (facts.hasJoined() || call.getMethodDescriptor().getFullMethodName().equals(STATUS)) {

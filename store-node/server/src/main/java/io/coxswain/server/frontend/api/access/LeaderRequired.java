@@ -39,9 +39,11 @@ public final class LeaderRequired {
     return has;
   }
 
-  /// Returns the status for a call that requires a leader. etcd opens its client port only after it
-  /// has had a leader, and clients retry until then. A starting member therefore avoids the "no
-  /// leader" error, which would end their watches.
+  /// Returns the error for a call that requires a leader when there is none.
+  ///
+  /// Until this member has seen a leader, the error is a plain `UNAVAILABLE`, because "no leader"
+  /// would end the client's watches. Clients also retry on a starting etcd, which opens its client
+  /// port only after it has seen a leader.
   Status noLeaderStatus() {
     return hadLeader
         ? WireError.NO_LEADER.status()

@@ -95,7 +95,8 @@ public final class CallCounts implements ServerInterceptor {
 
     @Override
     public void close(Status status, Metadata trailers) {
-      // A chunked response bypasses sendMessage, but every successful unary call has sent one.
+      // Count the response of a successful unary call here, because a chunked response bypasses
+      // sendMessage.
       if (counts.unary && status.isOk()) {
         counts.sent.increment();
       }

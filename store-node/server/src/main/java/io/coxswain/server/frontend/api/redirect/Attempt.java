@@ -35,7 +35,8 @@ record Attempt(
           client == ClientKind.PATRONI
               ? address.substring(0, address.lastIndexOf(':') + 1)
               : origin.connection().toString();
-      // Ignore a keep-alive request, because a reopened stream may start with a different lease.
+      // Do not hash a keep-alive request, because a reopened stream may start with a different
+      // lease.
       int hash = kind == CallKind.KEEP_ALIVE ? 0 : Objects.hashCode(request);
       long slot =
           client == ClientKind.GO && deadline != null
@@ -49,8 +50,8 @@ record Attempt(
     return deadlineSlot != 0;
   }
 
-  /// Returns a key that stands for any login on this connection. The Go client logs in before it
-  /// reopens a stream.
+  /// Returns a lookup key that matches any login on this connection. It links a rejected stream to
+  /// the login that the Go client sends before reopening the stream.
   Attempt toLoginKey() {
     return new Attempt(client, CallKind.LOGIN, requiresLeader, source, 0, 0);
   }

@@ -20,8 +20,8 @@ enum CallKind {
   LOCAL_READ,
   READ,
   LOGIN,
-  /// A write that can be rejected safely until Raft accepts it, which its
-  /// [io.coxswain.server.statemachine.contract.WriteClaim] records.
+  /// A write that can be rejected safely until Raft accepts it. Its
+  /// [io.coxswain.server.statemachine.contract.WriteClaim] records whether Raft has done so.
   WRITE,
   /// A write that cannot be withdrawn, so it can be rejected only before its handler starts.
   UNCLAIMED_WRITE,

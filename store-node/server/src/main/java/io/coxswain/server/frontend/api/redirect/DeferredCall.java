@@ -88,8 +88,8 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   }
 
   private void deliver(ServerCall.Listener<Q> to, Q message) {
-    // Keep only a unary request. The memory budget covers it until the call ends, which is not true
-    // of a stream's messages.
+    // Retain the message only if it is the call's single request. Such a request counts against the
+    // memory budget until the call ends, but streamed messages do not.
     request = getMethodDescriptor().getType().clientSendsOneMessage() ? message : null;
     received++;
     to.onMessage(message);
@@ -114,7 +114,8 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
     return deferred != null;
   }
 
-  /// Whether the service has requested a message. It has not while an interceptor delays the call.
+  /// Whether the service has requested a message. This is false while an interceptor delays the
+  /// call.
   final boolean hasRequestedMessages() {
     return reading;
   }

@@ -20,8 +20,8 @@ final class RedirectPolicy {
   /// A client that has retried a call for this long is assumed to have no healthy endpoint.
   private static final Duration REDIRECT_TIMEOUT = Duration.ofSeconds(3);
 
-  /// Replaces [#REDIRECT_TIMEOUT] for Go clients while the cluster has a working leader. It gives a client
-  /// behind a Service time to get a new connection.
+  /// Replaces [#REDIRECT_TIMEOUT] for Go clients while the cluster has a working leader. The longer
+  /// timeout lets a client that connects through a Kubernetes Service get a new connection.
   private static final Duration REDIRECT_TIMEOUT_WITH_LEADER = Duration.ofSeconds(10);
 
   /// The number of other sick members that a Go client may try before it retries on this one.
@@ -72,15 +72,16 @@ final class RedirectPolicy {
   /// Whether a rejection can lead this client to a member that serves the call.
   boolean canRedirect(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
     boolean quorumDown = facts.health().getQuorumRefuses();
-    // If a quorum refuses connections, let a call that requires a leader fail with "no leader".
-    // Watches and their logins are still redirected: the refusals may come from a firewall, and "no
-    // leader" ends a Go watch permanently.
+    // If a quorum of members refuses connections, let a call that requires a leader fail with "no
+    // leader". Still redirect watches and logins, because that error ends a Go client's watch
+    // permanently, and the cause may only be a firewall.
     if (quorumDown && requiresLeader && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
       return false;
     }
     return switch (client) {
       case GO -> true;
-      // Java retries at most once, so a needless rejection can reach the application.
+      // A Java client retries only once, so a needless rejection can fail the application's
+      // request. Do not reject while this member is expected to recover soon.
       case JAVA -> !recovery.isOpen(nowNanos);
       // Patroni reopens a rejected watch on the same member. Its watch moves only after another
       // request has switched endpoints.
@@ -99,8 +100,8 @@ final class RedirectPolicy {
         && singleRetries.tryConsumeExpectedRetry(attempt, nowNanos)) {
       return new Verdict.Serve(true);
     }
-    // Serve calls that can be forwarded to the leader, except Patroni's. The lease renewal is its
-    // only regular request whose rejection makes it switch endpoints.
+    // Serve calls that can be forwarded to the leader, such as lease renewals. Patroni is the
+    // exception: of its regular requests, only a rejected renewal makes it switch endpoints.
     if (canForwardToLeader(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
       return new Verdict.Serve(false);
     }
@@ -128,8 +129,8 @@ final class RedirectPolicy {
     Duration age = retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO);
     boolean redirectTimedOut =
         age.compareTo(leaderWorks ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT) >= 0;
-    // Back off only if the request has a deadline or the quorum is down. Without a deadline, an
-    // application that polls is indistinguishable from one retried request.
+    // Lengthen the delay only if the request has a deadline or the quorum is down. Without a
+    // deadline, repeated polling looks the same as retries of one request.
     boolean mayBackOff = attempt.hasDeadline() || facts.health().getQuorumRefuses();
     Duration delay =
         redirectTimedOut && mayBackOff && kind == CallKind.READ && !leaderWorks
@@ -140,8 +141,8 @@ final class RedirectPolicy {
 
     boolean noLeader = redirectTimedOut && attempt.requiresLeader() && facts.leaderId() == 0;
     if (kind == CallKind.LOGIN) {
-      // A Go client reopens a watch only after a successful login, so the login must report the
-      // quorum loss in place of the watch.
+      // If this connection had a watch rejected, report "no leader" on the login. The watch cannot
+      // report it, because a Go client reopens a watch only after a successful login.
       return noLeader && retries.timeSinceFirstRejection(attempt.toLoginKey(), nowNanos).isPresent()
           ? new Verdict.NoLeader()
           : new Verdict.Reject(delay);

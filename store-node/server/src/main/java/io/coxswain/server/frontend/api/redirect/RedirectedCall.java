@@ -48,11 +48,12 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// is closed without them.
   private static final Duration FINISH_MAX = Duration.ofSeconds(2);
 
-  /// How long a stream that can be redirected is spared the `no leader` error. With a short
-  /// election timeout, that error would otherwise close it before the member is found sick.
+  /// How long the `no leader` error is delayed for a stream that can be redirected. With a short
+  /// election timeout, the error would otherwise close the stream before the health check marks
+  /// this member as sick.
   private static final Duration NO_LEADER_DELAY = Duration.ofSeconds(3);
 
-  /// The parts that all calls of a member share.
+  /// The dependencies that all calls on this member share.
   record Shared(
       RedirectPolicy policy,
       MemberFacts facts,
@@ -273,9 +274,11 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
             trailers);
   }
 
-  /// Whether to reject the call by refusing its stream instead of sending a status. A Go client
-  /// that logs in before reopening a stream needs this: with two endpoints, it would forever log in
-  /// at the healthy one and reopen at the sick one. gRPC's transparent retry sends no login.
+  /// Whether to reject the call by refusing its stream instead of sending a status.
+  ///
+  /// After a status, a Go client with a password logs in again before it reopens a stream. With two
+  /// endpoints, every login would go to the healthy member and every stream to the sick one. gRPC
+  /// retries a refused stream itself, without a login.
   private boolean shouldRefuseStream() {
     return switch (call.client()) {
       case GO -> logsInToReopen;

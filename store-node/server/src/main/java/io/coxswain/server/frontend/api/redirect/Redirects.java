@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// This interceptor must run before every interceptor that can delay a call, and after those that
 /// attach the call's transport stream.
 public final class Redirects implements ServerInterceptor {
-  /// The trailer that names the member's sickness.
+  /// The gRPC trailer that tells the client why this member is unhealthy.
   public static final Metadata.Key<String> CAUSE =
       Metadata.Key.of("coxswain-sickness", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -68,8 +68,9 @@ public final class Redirects implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    // Skip the in-process calls of locks and elections, which have no transport stream. Rejecting
-    // one would make the client retry an outer call that has already written.
+    // Do not redirect the in-process calls of the Lock and Election services, which have no
+    // transport stream. The client would retry its whole lock or election call, which may already
+    // have written a key.
     ChunkSink stream = ChunkSink.OPENING.get();
     CallKind kind = CallKind.of(call.getMethodDescriptor());
     if (!enabled || stream == null || kind == CallKind.EXEMPT) {

@@ -31,7 +31,8 @@ final class Retries {
         .map(series -> Duration.ofNanos(nowNanos - series.sinceNanos()));
   }
 
-  /// Consumes one recorded rejection of an equal attempt. Returns false if none is left.
+  /// Matches a retry to one recorded rejection of the same request, and removes that rejection from
+  /// the count. Returns false if no rejection is left to match.
   synchronized boolean tryConsumeRejection(Attempt attempt, long nowNanos) {
     Optional<Series> found = findUnexpired(attempt, nowNanos).filter(series -> series.count() > 0);
     found.ifPresent(series ->

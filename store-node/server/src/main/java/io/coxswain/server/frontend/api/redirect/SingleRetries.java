@@ -30,9 +30,10 @@ final class SingleRetries {
     }
   }
 
-  /// Returns whether the attempt is an expected retry, and if so stops expecting it. A read from a
-  /// client with other endpoints never counts: equal reads are common, and jetcd itself retries a
-  /// failed read.
+  /// Returns whether the attempt is an expected retry, and if so stops expecting it.
+  ///
+  /// If the client is known to have other endpoints, a read is never treated as a retry. Identical
+  /// reads are common, and jetcd retries a failed read anyway.
   synchronized boolean tryConsumeExpectedRetry(Attempt attempt, long nowNanos) {
     Sample sample = samples.get(attempt.source());
     if (sample != null && sample.isOverdue(nowNanos)) {

@@ -11,7 +11,8 @@ public interface ChunkSink {
   /// The stream whose call is being opened on this thread.
   ThreadLocal<@Nullable ChunkSink> OPENING = new ThreadLocal<>();
 
-  /// The client for which this thread calls the member's own services. Such calls have no stream.
+  /// The client on whose behalf this thread makes an in-process call. Such a call has no transport
+  /// stream that identifies the client.
   ThreadLocal<CallOrigin> ON_BEHALF_OF = ThreadLocal.withInitial(() -> CallOrigin.INTERNAL);
 
   /// The origin of the call that is being opened on this thread.

@@ -74,7 +74,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return origin;
   }
 
-  /// Returns the claim through which a redirect can withdraw this call's write.
+  /// Returns the handle for withdrawing this call's write when its client is redirected.
   public WriteClaim writeClaim() {
     return claim;
   }

@@ -94,7 +94,7 @@ public final class Replies {
     void accept(@Nullable A value, @Nullable Throwable failure);
   }
 
-  @SuppressWarnings("NullAway") // Void futures carry null; their translations ignore it
+  @SuppressWarnings("NullAway") // The value is null only for a Void future, and is then unused.
   private static <A, M, R> void completeCall(
       ServerCallStreamObserver<R> call,
       @Nullable A value,

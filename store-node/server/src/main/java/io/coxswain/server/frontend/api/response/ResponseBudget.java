@@ -36,11 +36,13 @@ public final class ResponseBudget {
   /// A response is aborted if its client reads nothing for this long.
   private static final long STALL_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
-  /// The stall timeout while other requests wait. It outlasts TCP's retransmissions at 0.2, 0.6,
-  /// 1.4 and 3 s, during which a healthy client receives nothing.
+  /// How long a client may read nothing while other requests wait for memory. It is longer than
+  /// TCP's retransmissions at 0.2, 0.6, 1.4 and 3 s, during which even a healthy client receives
+  /// nothing.
   private static final long STALL_NANOS_MAX_IF_FULL = Duration.ofSeconds(4).toNanos();
 
-  /// The stall timeout of a large write is this long per [#SMALL_BYTES_MAX].
+  /// While other requests wait for memory, a client gets this long to read each [#SMALL_BYTES_MAX]
+  /// bytes of a large write.
   private static final long NANOS_PER_STEP = Duration.ofSeconds(1).toNanos();
 
   /// A pool counts as congested once a request has waited this long.
@@ -98,7 +100,7 @@ public final class ResponseBudget {
       return bytesMax;
     }
 
-    /// Whether this holder would have to wait now.
+    /// Whether a request from this user or connection would have to wait for memory now.
     synchronized boolean isFull(Holder holder) {
       return pool.isFull(holder, SMALL_BYTES_MAX);
     }
@@ -150,7 +152,7 @@ public final class ResponseBudget {
 
     private void grantWaiting() {
       for (Grant next = grantNext(); next != null; next = grantNext()) {
-        // If the call has ended meanwhile, the recipient releases the grant.
+        // If the call has ended meanwhile, the future's callback releases the memory.
         next.future.complete(next);
       }
     }
@@ -178,8 +180,8 @@ public final class ResponseBudget {
       grantWaiting();
     }
 
-    /// Selects slow responses of the largest holder to abort, so that a waiting holder that has no
-    /// memory is served before it times out.
+    /// Selects slow responses to abort from the client that holds the most memory. This frees
+    /// memory for a waiting client that holds none, before its request times out.
     private List<Grant> revokeSlowOfLargestHolder() {
       Grant starved = pool.findStarvedEntryOfEmptyHolder();
       List<Grant> slow = new ArrayList<>();
@@ -196,8 +198,9 @@ public final class ResponseBudget {
       return slow;
     }
 
-    /// Selects the grants to revoke, longest stalled first: all that exceed the stall timeout, and
-    /// as many that exceed the shorter timeout as the waiting requests need.
+    /// Selects stalled responses to abort, longest stalled first. A response that has stalled for
+    /// `STALL_NANOS_MAX` is always selected. One that exceeds the shorter congestion timeout is
+    /// selected only if waiting requests need its memory.
     private List<Grant> revokeStalled(long now) {
       long wanted = pool.congestedBytes();
       List<Grant> longestStalledFirst =
@@ -229,7 +232,8 @@ public final class ResponseBudget {
     private final Queue queue;
     private final Runnable onStall;
 
-    /// The size of the current write, during which no progress is visible. 0 means the whole grant.
+    /// The size of the write in progress, or 0 if it covers the whole reservation. The client's
+    /// progress is not visible until that write completes.
     private long stepBytes;
 
     private boolean building;

@@ -3,10 +3,10 @@ package io.coxswain.server.frontend.api.response;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.base.fault.RequestFailed;
 
-/// The errors for responses that can never fit, each with advice for the client. A plain range is
-/// limited only by the maximum size of a gRPC message.
+/// The errors for responses that exceed a size limit, each with advice for the client. A plain
+/// range is limited only by the maximum size of a gRPC message.
 enum TooLarge {
-  /// A transaction, or a put or delete with `prev_kv`.
+  /// The response to a transaction, or to a put or delete with `prev_kv`, is too large.
   TXN(
       "the keys that the request reads and compares do not fit in memory; request fewer keys, use"
           + " keys_only, count_only or a limit, omit prev_kv, or read the ranges outside a"

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class TxnCost {
   private final KvReads kv;
 
-  /// The limit for one request.
+  /// The memory and time that the reads of one request may use.
   private final ReadCost max;
 
   /// @param bytesMax the maximum size of one response
@@ -139,8 +139,8 @@ final class TxnCost {
       try {
         left = left.minus(kv.estimateCost(query, left));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture _) {
-        // Charge nothing. At apply time the range is either rejected, or its revision exists by
-        // then.
+        // The revision cannot be read now, so its cost is unknown and counts as zero. When the
+        // entry is applied, the range is rejected unless the revision exists by then.
       }
     }
   }

@@ -33,7 +33,7 @@ public final class UnchunkedResponses {
             grant -> {
               call.whenEnded(grant::release);
               if (call.hasEnded()) {
-                // The grant has already been released.
+                // The call has ended, so whenEnded has already released the memory.
                 return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
               }
               return response

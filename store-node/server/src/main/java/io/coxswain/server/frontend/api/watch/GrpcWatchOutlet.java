@@ -23,7 +23,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   private final SharedEvent.Pool sharedEvents;
   private final WatchAccount account;
 
-  /// Null if the client is inside the process.
+  /// The underlying call, or null for an in-process client.
   private final @Nullable WatchCall<?, ?> call = WatchCall.current();
 
   private boolean closed;
@@ -118,7 +118,8 @@ public final class GrpcWatchOutlet implements WatchOutlet {
       closed = true;
       client.onError(Faults.toStatus(failure).asRuntimeException());
       if (!unread.canSendMore()) {
-        unread.resetStream(); // A stalled client would not read the error either.
+        // Reset the stream, because a client that is not reading would never see the error.
+        unread.resetStream();
       }
       unread.onDrained();
     }

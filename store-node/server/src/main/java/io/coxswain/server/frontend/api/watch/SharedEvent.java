@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// A large event, encoded as a field of a `WatchResponse`. It is encoded, stored and accounted for
 /// once, however many streams send it. Thread-safe.
 public final class SharedEvent {
-  /// Smaller events are cheaper to copy into each message.
+  /// The size from which an event is shared between streams. Smaller events are cheaper to copy
+  /// into each message.
   private static final int LARGE_BYTES = 32 * 1024;
 
   private final ByteString bytes;

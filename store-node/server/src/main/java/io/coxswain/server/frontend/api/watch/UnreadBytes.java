@@ -24,7 +24,7 @@ public final class UnreadBytes {
 
   private static final int BUFFER_BYTES = 4096;
 
-  /// The object overhead of a message that waits to be packed.
+  /// The object overhead of a small message that waits to be combined with others into one write.
   private static final int PACKED_BYTES = 64;
 
   /// The cost of a large event that waits for the client's flow-control window.
@@ -34,7 +34,7 @@ public final class UnreadBytes {
   private final Ledger memory;
   private final Clock clock;
 
-  /// Null for an in-process call, which cannot be reset.
+  /// The call whose stream can be reset, or null for an in-process call.
   private final @Nullable WatchCall<?, ?> call;
 
   private final AtomicLong bytes = new AtomicLong();
@@ -69,8 +69,8 @@ public final class UnreadBytes {
     return client.isReady(); // The stream may have drained before the flag was set.
   }
 
-  /// Charges for a message. Call it after passing the message to gRPC, so that the drain either is
-  /// seen here or is reported later.
+  /// Counts a message as unread. Call it after passing the message to gRPC, so that the memory is
+  /// always released: here if the stream has already drained, and otherwise in [#onDrained()].
   void recordSent(int messageBytes, boolean packed) {
     charge(
         packed
@@ -107,8 +107,8 @@ public final class UnreadBytes {
     return wanted;
   }
 
-  /// Returns how long data has been unread. It is called under memory pressure, so it also releases
-  /// the charge for socket buffers that are not in use.
+  /// Returns how long data has been unread. This method is called when memory is short, so it also
+  /// releases the memory reserved for socket buffers that the stream is not using.
   long waitingNanos() {
     if (call != null && call.isBlockedByFlowControl()) {
       memory.release(Share.WATCHES, socketBytes.getAndSet(0));

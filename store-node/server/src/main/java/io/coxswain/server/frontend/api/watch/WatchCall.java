@@ -135,7 +135,8 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     }
   }
 
-  /// Whether this message, sent now, would share its buffer with others.
+  /// Whether this message, if sent now, would be combined with other small messages into one
+  /// buffer.
   synchronized boolean wouldShareBuffer(MessageLite message) {
     return begun
         && canBypassGrpc()
@@ -202,8 +203,9 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Returns the next chunk to write, or null if nothing may be written yet. Consecutive small
   /// messages accumulate until the previous write completes, and then form one chunk.
   private synchronized @Nullable ByteString nextChunk() {
-    // Check under the lock, or gRPC could be given an earlier message in between. If gRPC is not
-    // ready, its onReady callback retries.
+    // Check readiness under the lock. Otherwise another thread could pass an earlier message to
+    // gRPC after the check, and this chunk would overtake it. If gRPC is not ready, its onReady
+    // callback retries.
     if (waiting.isEmpty() || !super.isReady()) {
       return null;
     }
@@ -234,7 +236,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
       length += event.bytes().size();
     }
     byte[] head = new byte[PREFIX_BYTES + envelope.getSerializedSize()];
-    ByteBuffer.wrap(head).putInt(1, length); // The first byte says that it is not compressed.
+    ByteBuffer.wrap(head).putInt(1, length); // Byte 0 is the compression flag, which stays 0.
     try {
       envelope.writeTo(
           CodedOutputStream.newInstance(head, PREFIX_BYTES, envelope.getSerializedSize()));

@@ -21,7 +21,7 @@ import io.coxswain.server.storage.mvcc.KvReads;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/// Passes the requests of a watch stream on to the hub. Called on the client's loop only.
+/// Passes the requests of a watch stream to the watch hub. Called only on the client's event loop.
 public final class WatchConversation implements StreamObserver<WatchRequest> {
   private static final ByteString SMALLEST_KEY = ByteString.copyFrom(new byte[1]);
 

@@ -122,8 +122,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     if (!admitted) {
       refuse(context, head, HttpReply.tooManyRequests().withHeader("connection", "close"));
     } else if (announced > router.inboundBudget().bodyBytesMax()) {
-      // A client that expects `100 Continue` may or may not send the body anyway. The start of the
-      // next request is then unknown, so its connection is closed.
+      // The body is too large. Close the connection if the client expects `100 Continue`: it may or
+      // may not send the body anyway, so the start of the next request is unknown.
       refuse(
           context,
           head,

@@ -107,7 +107,7 @@ final class Http2Exchange extends Exchange {
     return all;
   }
 
-  /// Collects a request while it arrives, and then holds its exchange.
+  /// Buffers a request while it arrives, and then keeps the [Http2Exchange] that serves it.
   static final class Incoming {
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler h2;

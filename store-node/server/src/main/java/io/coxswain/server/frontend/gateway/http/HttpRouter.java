@@ -90,7 +90,8 @@ public final class HttpRouter implements Handler {
     return path.startsWith(JSON_PREFIX) || path.startsWith(OLD_JSON_PREFIX);
   }
 
-  /// The part of a JSON path that names the method.
+  /// Returns the path of a JSON API request without its version prefix, such as `kv/range` for
+  /// `/v3/kv/range`.
   public static String methodPath(String path) {
     return path.substring(
         path.startsWith(JSON_PREFIX) ? JSON_PREFIX.length() : OLD_JSON_PREFIX.length());

@@ -85,7 +85,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
             .newCall(method, CallOptions.DEFAULT);
     call = started;
     exchange.onDisconnect(() -> started.cancel("the HTTP client disconnected", null));
-    // The server side of the call starts on this thread, and reads the sink from here.
+    // The server side of the call starts on this thread, and gets its sink from this thread-local.
     ChunkSink.OPENING.set(rangeSink);
     try {
       started.start(this, metadata);
@@ -185,7 +185,9 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   }
 
   private void finish(@Nullable R whole) {
-    response = null; // Lets the printed parts be garbage-collected.
+    // Drop the reference, so that the parts of the response that are already sent can be
+    // garbage-collected.
+    response = null;
     if (whole == null || whole.getSerializedSize() <= WHOLE_BYTES_MAX) {
       exchange.respond(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
     } else {

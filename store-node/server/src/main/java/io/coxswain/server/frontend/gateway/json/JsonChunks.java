@@ -24,8 +24,8 @@ final class JsonChunks implements Iterator<ByteString> {
 
   private final ArrayDeque<Part> remainingParts = new ArrayDeque<>();
 
-  /// The remaining slices of the last chunk. Without slicing, a large value would sit whole in the
-  /// socket buffers of each reader.
+  /// The unsent slices of the current chunk. Without slicing, each client's socket buffers would
+  /// hold a large value in full.
   private Iterator<ByteString> slices = Collections.emptyIterator();
 
   private sealed interface Part {
@@ -37,8 +37,8 @@ final class JsonChunks implements Iterator<ByteString> {
     record Inside(Message message, int front, int back) implements Part {}
   }
 
-  /// @param before text that comes first
-  /// @param after text that comes last
+  /// @param before the text to print before the message
+  /// @param after the text to print after the message
   JsonChunks(String before, Message message, String after) {
     remainingParts.add(new Part.Text(before));
     remainingParts.add(new Part.Whole(message));

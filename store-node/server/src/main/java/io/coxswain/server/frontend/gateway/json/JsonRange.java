@@ -71,7 +71,7 @@ final class JsonRange implements ChunkSink {
     return false;
   }
 
-  /// Disables slicing, because only whole fields can be printed.
+  /// Prevents chunks from being split, because only whole protobuf fields can be printed as JSON.
   @Override
   public int sliceBytesMax() {
     return Integer.MAX_VALUE;

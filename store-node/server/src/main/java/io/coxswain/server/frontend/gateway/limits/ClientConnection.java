@@ -56,7 +56,7 @@ public final class ClientConnection {
     channel.attr(KEY).set(new ClientConnection(channel, number, users, pacing, userChanged));
   }
 
-  /// @param channel accepted by a [ConnectionLimit]
+  /// Returns the state of a channel, which a [ConnectionLimit] must have accepted.
   public static ClientConnection of(Channel channel) {
     return Objects.requireNonNull(channel.attr(KEY).get());
   }

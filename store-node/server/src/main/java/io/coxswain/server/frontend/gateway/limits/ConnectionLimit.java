@@ -212,8 +212,8 @@ public final class ConnectionLimit {
     }
   }
 
-  /// Logs one warning until a tenth of the limit is free again, so that connection churn cannot
-  /// flood the logs.
+  /// Logs a warning about a rejected connection. Further warnings are suppressed until a tenth of
+  /// the limit is free again, so that connection churn cannot flood the logs.
   private void logRejectionOnce(Channel refused) {
     if (warned.compareAndSet(false, true)) {
       LOG.atWarn()
@@ -266,7 +266,8 @@ public final class ConnectionLimit {
         var _ = listening.executor().schedule(close, OVERFLOW_SECONDS_MAX, TimeUnit.SECONDS);
       } else {
         logRejectionOnce(connection);
-        connection.unsafe().closeForcibly(); // it has no event loop yet
+        // A normal close needs an event loop, which this connection does not have yet.
+        connection.unsafe().closeForcibly();
         return;
       }
       ClientConnection.attach(

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 /// Parses the length prefixes on one gRPC stream, to track how much of an incomplete message has
 /// arrived.
 public final class GrpcMessages {
-  /// One byte for compression, four for the length.
+  /// The size of gRPC's message prefix: a one-byte compression flag and a four-byte length.
   private static final int PREFIX_BYTES = 5;
 
   private int prefixSeen;

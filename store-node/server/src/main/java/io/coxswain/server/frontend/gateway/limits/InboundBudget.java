@@ -27,7 +27,8 @@ public final class InboundBudget {
   /// The flow-control window with which every HTTP/2 stream begins (RFC 9113, 6.9.2).
   public static final int WINDOW_BYTES = 65_535;
 
-  /// The fixed cost of a stream covers a request of this size.
+  /// A request up to this size needs no reservation of its own, because the fixed memory charge for
+  /// its stream covers it.
   public static final int SMALL_REQUEST_BYTES = 2048;
 
   /// A request that waits this long for admission is rejected.
@@ -36,8 +37,8 @@ public final class InboundBudget {
   /// While others need the memory, a request that receives no data for this long is rejected.
   private static final long IDLE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
 
-  /// After this time a complete request counts only against [#openRequests()], so that long calls
-  /// do not block admission.
+  /// How long a fully received request may stay in the pool for large requests. It then counts only
+  /// against [#openRequests()], so that long-running calls do not block new requests.
   private static final long SERVICE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   /// Flow control for the client that sends a request. The methods are called under a lock, so they
@@ -88,7 +89,7 @@ public final class InboundBudget {
     this.openRequests = new FairPool(memory.plan()::openRequestBytes);
     this.bodyBytesMax = bodyBytesMax;
     long half = memory.bytesMax(Share.REQUESTS) / 2;
-    // One holder can fill the pool, and its requests are always admitted in order.
+    // These limits let one client fill the whole pool, and always admit its requests in FIFO order.
     var limits =
         new Limits(half, Long.MAX_VALUE, 0, Long.MAX_VALUE, IDLE_NANOS_MAX, WAIT_NANOS_MAX);
     this.large = new WaitingPool<>(limits, clock::nanoTime);
@@ -141,8 +142,9 @@ public final class InboundBudget {
     admitNext();
   }
 
-  /// Rejects unadmitted requests while the share is exceeded: first stalled ones, then the newest
-  /// requests of the holder that uses the most memory.
+  /// Frees memory while requests exceed their budget, by rejecting requests that are small or still
+  /// waiting. Stalled requests go first, then the newest requests of the client that uses the most
+  /// memory.
   private void makeRoomFor(Arrival last) {
     while (isShareExceeded() && (last.state == State.FREE || last.state == State.WAITING)) {
       if (!incompleteSmallRequests.isEmpty()
@@ -156,8 +158,8 @@ public final class InboundBudget {
     }
   }
 
-  /// Whether the share is exceeded. An oversized request counts as only half of the share, so that
-  /// small requests keep the other half.
+  /// Whether requests use more memory than [Share#REQUESTS] allows. A request larger than half of
+  /// that budget counts as only half, so that small requests can still use the other half.
   private boolean isShareExceeded() {
     long all = memory.bytesMax(Share.REQUESTS);
     long oversizedExcess = Math.max(0, large.used() - all / 2);
@@ -189,7 +191,7 @@ public final class InboundBudget {
     public void recordPartial(long bytes, long totalBytes) {
       synchronized (InboundBudget.this) {
         if (state == State.SERVED) {
-          releaseAndReset(); // this is the next message of the stream
+          releaseAndReset(); // These bytes start the stream's next message.
         }
         switch (state) {
           case FREE -> recordUnadmittedBytes(bytes, totalBytes);
@@ -270,7 +272,8 @@ public final class InboundBudget {
       incompleteSmallRequests.add(this);
       setReservedBytes(bytes * heldPerByte);
       if (totalBytes > WINDOW_BYTES) {
-        // A request above the size limit is rejected when it is read.
+        // Reserve no more than the size limit, because a larger request is rejected when it is
+        // read.
         requestAdmission(Math.min(totalBytes, bodyBytesMax) * heldPerByte);
       }
       if (state != State.ADMITTED) {

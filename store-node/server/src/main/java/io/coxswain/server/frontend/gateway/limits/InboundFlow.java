@@ -112,8 +112,8 @@ public final class InboundFlow implements Http2LocalFlowController {
     return false;
   }
 
-  /// Widens a window. gRPC sets the connection window once, at the start, to a stream's size. This
-  /// method substitutes [#CONNECTION_WINDOW_BYTES].
+  /// Widens a flow-control window. When a connection starts, gRPC sets its window to the size of
+  /// one stream's window. This method uses [#CONNECTION_WINDOW_BYTES] instead.
   @Override
   public void incrementWindowSize(Http2Stream stream, int delta) throws Http2Exception {
     boolean whole = stream.id() == connection.connectionStream().id();

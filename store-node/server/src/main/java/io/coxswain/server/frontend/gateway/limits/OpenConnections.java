@@ -41,11 +41,11 @@ final class OpenConnections<C> {
     }
   }
 
-  /// Removes and returns a connection to make room for one of `newcomer`, or returns empty if the
-  /// new connection must be rejected.
+  /// Removes and returns a connection to make room for a new connection from `newcomer`. Returns
+  /// empty if the new connection must be rejected instead.
   ///
   /// Every connection is anonymous until it logs in. If anonymous connections are the largest
-  /// group, the oldest is removed, because it has had the most time to log in.
+  /// group, a new one replaces the oldest, which has had the most time to log in.
   synchronized Optional<C> evictFor(Holder newcomer) {
     if (evictions >= EVICTIONS_PER_TICK) {
       return Optional.empty();

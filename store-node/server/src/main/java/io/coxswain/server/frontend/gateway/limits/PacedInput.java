@@ -26,15 +26,16 @@ import org.jspecify.annotations.Nullable;
 /// A pause delays every stream, so a connection on which a user renews leases is paused only after
 /// one of its streams was rejected.
 public final class PacedInput extends ChannelDuplexHandler {
-  /// Bounds a pause, so that every connection makes progress however busy the user's other
-  /// connections are.
+  /// Limits how often a pause in reading is extended, so that every connection makes progress
+  /// however busy the user's other connections are.
   static final int RETRIES_MAX = 10;
 
   /// The read size for a throttled or bursting connection. Requests pile up during a pause, and a
   /// full-sized read could hold a thousand.
   private static final int SMALL_READ_BYTES = 2048;
 
-  /// After a read with this many new streams, reads stay small even if the user is not paced yet.
+  /// If one socket read opens this many streams, the next reads stay small even if the user is not
+  /// throttled yet.
   private static final int BURST_STREAMS = 8;
 
   private static final AsciiString KEEP_ALIVE =
@@ -51,7 +52,7 @@ public final class PacedInput extends ChannelDuplexHandler {
   private boolean smallReads;
   private int streamsInRead;
 
-  /// @param channel has not been read from yet
+  /// @param channel a connection from which nothing has been read yet
   PacedInput(Channel channel, Pacing pacing, Supplier<Holder> holder) {
     this.channel = channel;
     this.pacing = pacing;

@@ -136,8 +136,9 @@ public final class StreamBudget {
           });
     }
 
-    /// Moves an anonymous call to its user's share, if it has a user by this time. The client may
-    /// have logged in, or this member may have applied the login that issued its token.
+    /// Charges an anonymous call to its user, if the user is known by now. The client may have
+    /// logged in since the call began, or this member may have applied the login that issued its
+    /// token.
     private boolean tryMoveToUser() {
       ClientConnection client = ClientConnection.of(channel);
       client.identifyUser(token);

@@ -31,7 +31,7 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
   private final Http2ConnectionHandler h2;
   private final ConnectionLimit connections;
 
-  /// The stream property that holds its [StreamBudget.Slot].
+  /// The key under which each HTTP/2 stream stores its [StreamBudget.Slot].
   private final Http2Connection.PropertyKey slotKey;
 
   private StreamLimit(
@@ -92,7 +92,7 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
   private boolean admitOrRefuse(ChannelHandlerContext context, int streamId, Http2Headers headers) {
     Http2Stream stream = h2.connection().stream(streamId);
     if (stream == null || stream.getProperty(slotKey) != null) {
-      return true; // these are trailers
+      return true; // These headers are trailers and open no new stream.
     }
     boolean first = h2.connection().numActiveStreams() <= 1;
     long bytes =

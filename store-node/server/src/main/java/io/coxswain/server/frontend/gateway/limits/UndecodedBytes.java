@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// buffer, so this class subtracts their output from their input. Used on the connection's event
 /// loop.
 public final class UndecodedBytes implements InboundBudget.Sender {
-  /// The fixed cost of a connection covers this many bytes.
+  /// This many undecoded bytes need no reservation, because the fixed memory charge for a
+  /// connection covers them.
   private static final int FREE_BYTES = 4096;
 
   /// The memory charged per buffered byte, because buffers double when they grow.
@@ -55,8 +56,8 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     return new ChannelInboundHandlerAdapter() {
       @Override
       public void channelRead(ChannelHandlerContext context, Object part) {
-        // The part ended within the last read, so at most that read remains undecoded. The clamp
-        // keeps estimation errors from accumulating.
+        // The decoded part ended within the last socket read, so no more than that read's bytes can
+        // remain undecoded. Clamping to that size keeps estimation errors from accumulating.
         undecoded = Math.clamp(undecoded - wireLength(part), 0, lastRead);
         if (part instanceof WebSocketFrame frame && !frame.isFinalFragment()) {
           fragments += wireLength(frame);
@@ -104,7 +105,7 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     };
   }
 
-  /// Does nothing, because requests of this size are never paused.
+  /// Does nothing, because headers and WebSocket messages are too small to need pausing.
   @Override
   public void pause() {}
 
