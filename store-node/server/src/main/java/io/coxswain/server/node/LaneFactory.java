@@ -20,6 +20,7 @@ import io.coxswain.server.cluster.monitor.FeatureLevels;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.monitor.OwnAttributes;
 import io.coxswain.server.cluster.monitor.StateFiles;
+import io.coxswain.server.cluster.monitor.TimingFlags;
 import io.coxswain.server.cluster.state.AppliedState;
 import io.coxswain.server.cluster.state.Applier;
 import io.coxswain.server.cluster.state.ObservedState;
@@ -261,7 +262,16 @@ final class LaneFactory {
         environment.randomness());
   }
 
-  ClusterMonitor clusterMonitor(FeatureLevels levels) {
+  ClusterMonitor clusterMonitor(FeatureLevels levels, Tuner tuner) {
+    TimingFlags timingFlags =
+        new TimingFlags(
+            MemberCore.configuredTiming(config.timing()),
+            config.timing().automatic(),
+            environment.disk(),
+            requests,
+            tuner::assessment);
+    // A new cluster starts in term 1, and a joining member in term 0.
+    timingFlags.detectChange(views.view().term() == 1);
     return new ClusterMonitor(
         lanes.monitor(),
         lanes.consensus(),
@@ -271,7 +281,7 @@ final class LaneFactory {
                 config.name(),
                 config.urls().advertiseClient().stream().map(URI::toString).toList(),
                 config.site()),
-            MemberCore.configuredTiming(config.timing()),
+            timingFlags,
             requests,
             state,
             levels,

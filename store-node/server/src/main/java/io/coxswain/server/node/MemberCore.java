@@ -125,6 +125,7 @@ public final class MemberCore {
     DiskSpaceMonitor space = factory.diskSpaceMonitor();
     FeatureLevels levels = factory.featureLevels();
     HealthMonitor health = factory.healthMonitor();
+    Tuner tuner = factory.tuner(space, scheduler, health);
     Running running =
         new Running(
             recovered.memberId(),
@@ -135,7 +136,7 @@ public final class MemberCore {
             lanes.consensus(),
             factory.consensusLoop(
                 readyHandler(environment, lanes, recovered.state(), notifier, leaders, outside)),
-            factory.clusterMonitor(levels),
+            factory.clusterMonitor(levels, tuner),
             levels,
             space,
             factory.corruptionChecker(hashes),
@@ -148,7 +149,7 @@ public final class MemberCore {
             lessor,
             leaders,
             new AppliedLog(recovered.state(), lanes.log(), factory.requests()),
-            factory.tuner(space, scheduler, health),
+            tuner,
             health,
             pacer,
             scheduler);

@@ -26,8 +26,15 @@ enum Flag {
       "5000",
       "Number of Raft log entries kept so that a slow follower can catch up."),
   HEARTBEAT_INTERVAL(
-      Group.MEMBER, Kind.NUMBER, "100", "Initial heartbeat interval in milliseconds."),
-  ELECTION_TIMEOUT(Group.MEMBER, Kind.NUMBER, "1000", "Initial election timeout in milliseconds."),
+      Group.MEMBER,
+      Kind.NUMBER,
+      "100",
+      "Heartbeat interval in milliseconds, unless tuning sets it."),
+  ELECTION_TIMEOUT(
+      Group.MEMBER,
+      Kind.NUMBER,
+      "1000",
+      "Election timeout in milliseconds, unless tuning sets it."),
   LISTEN_PEER_URLS(
       Group.MEMBER, Kind.URLS, "http://localhost:2380", "URLs to listen on for peer traffic."),
   LISTEN_CLIENT_URLS(

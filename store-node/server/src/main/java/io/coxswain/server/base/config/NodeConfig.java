@@ -117,7 +117,7 @@ public record NodeConfig(
     }
   }
 
-  /// The initial timeouts. Later changes are replicated as Raft entries.
+  /// The timeout flags. The timeouts in force are replicated as Raft entries.
   ///
   /// @param automatic whether this member tunes the timeouts while it is the leader
   /// @param fast whether tuning uses the Fast profile

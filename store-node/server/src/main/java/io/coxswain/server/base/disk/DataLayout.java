@@ -23,6 +23,7 @@ package io.coxswain.server.base.disk;
 ///   reserve                 disk space reserved for the WAL
 ///   applying                names a large entry while it is applied
 ///   boot-counter            how often this member has started
+///   timing-flags            the timeout flags that this member last applied to the cluster
 ///   birth-mark, births      this data directory's ID until a WAL exists; other members' IDs
 ///   converted, snap         mark data converted from etcd, and stop etcd from starting
 ///   reverted                marks that this directory lost entries that peers know it had

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// - Publish this member's attributes.
 /// - Replicate the initial timeouts, cluster version and feature level.
+/// - Apply changed timeout flags.
 /// - Clear the NOSPACE alarms of removed members.
 /// - Count the history of new tenants.
 /// - Close the streams that require a leader when there is none, or when the cluster is fenced.
@@ -87,12 +88,11 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
 
   /// The monitor's dependencies.
   ///
-  /// @param configured the timeouts to replicate if the cluster has none yet
   /// @param endStreamsThatRequireLeader see `ClientApi`
   public record Context(
       long id,
       OwnAttributes attributes,
-      Timing configured,
+      TimingFlags timingFlags,
       RequestProposer requests,
       AppliedState state,
       FeatureLevels levels,
@@ -174,8 +174,13 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       catchUp();
     }
     runLeaderTasks();
+    member.timingFlags().applyChange(appliedTiming(), member.view().get().term());
     countTenantHistory();
     endStaleStreams();
+  }
+
+  private Timing appliedTiming() {
+    return member.state().appliedMetadata().timing().current();
   }
 
   /// Catches up with a linearizable read, which waits for all earlier commits. Unlike a proposal,
@@ -249,12 +254,9 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     if (actingTerm == 0) {
       return;
     }
-    if (member.state().appliedMetadata().timing().current().epoch() == 0) {
-      Timing first = member.configured();
-      propose(
-          new Payload.Retiming(
-              new Timing(1, first.heartbeatNanos(), first.electionNanos(), first.jitterNanos()),
-              Bytes.EMPTY));
+    Timing timing = appliedTiming();
+    if (timing.epoch() == 0) {
+      propose(new Payload.Retiming(member.timingFlags().nextTiming(timing), Bytes.EMPTY));
     }
     if (member.state().clusterVersion().isEmpty()) {
       propose(
