@@ -5,6 +5,7 @@ import io.coxswain.api.backup.Problem;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Backups;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;

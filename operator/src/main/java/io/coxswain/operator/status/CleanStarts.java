@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.membership.Health;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;

@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.membership.LastKnownList;
 import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;

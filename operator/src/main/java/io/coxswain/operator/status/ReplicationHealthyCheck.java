@@ -7,6 +7,7 @@ import io.coxswain.api.standby.StandbyState;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.standby.BootstrapGate;
 import io.coxswain.operator.standby.ReplicatorMessages;

@@ -6,6 +6,7 @@ import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.membership.UnreachableLearner;
 import io.coxswain.operator.assess.rollout.SiteSkew;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.site.RegisterSite;
 import io.coxswain.operator.view.ClusterView;

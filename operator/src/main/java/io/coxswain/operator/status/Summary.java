@@ -7,6 +7,7 @@ import io.coxswain.operator.assess.membership.LastKnownList;
 import io.coxswain.operator.assess.rollout.NewerFormat;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;

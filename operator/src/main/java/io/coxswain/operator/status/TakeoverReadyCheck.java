@@ -4,6 +4,7 @@ import io.coxswain.api.standby.Obstacle;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.backup.Standbys;
+import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.standby.ReplicatorMessages;
 import io.coxswain.operator.standby.SpecDifferences;

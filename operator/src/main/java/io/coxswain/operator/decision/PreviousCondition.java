@@ -1,4 +1,4 @@
-package io.coxswain.operator.status;
+package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.operator.event.Reason;
@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A condition as the previous reconcile wrote it. It survives a restart of the operator, so it can tell how long a state has lasted.
-record PreviousCondition(Optional<Condition> condition, Instant now) {
-  static PreviousCondition of(ClusterView view, String type) {
+public record PreviousCondition(Optional<Condition> condition, Instant now) {
+  public static PreviousCondition of(ClusterView view, String type) {
     return new PreviousCondition(
         Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
             .filter(condition -> condition.type().equals(type))
@@ -19,19 +19,19 @@ record PreviousCondition(Optional<Condition> condition, Instant now) {
         view.now());
   }
 
-  boolean hasReason(Reason reason) {
+  public boolean hasReason(Reason reason) {
     return condition.filter(found -> found.reason().equals(reason.pascalCase())).isPresent();
   }
 
-  boolean hasAnyReason(Set<Reason> reasons) {
+  public boolean hasAnyReason(Set<Reason> reasons) {
     return reasons.stream().anyMatch(this::hasReason);
   }
 
-  boolean hasStatus(String status) {
+  public boolean hasStatus(String status) {
     return condition.filter(found -> found.status().equals(status)).isPresent();
   }
 
-  boolean hasLasted(Duration duration) {
+  public boolean hasLasted(Duration duration) {
     return condition
         .map(Condition::lastTransitionTime)
         .filter(since -> !Instant.parse(since).plus(duration).isAfter(now))
