@@ -9,7 +9,6 @@ import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.standby.EarlierIncarnation;
 import io.coxswain.api.standby.Promotion;
-import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
 import io.grpc.Channel;
 import io.grpc.StatusException;
@@ -48,30 +47,9 @@ public final class LostWrites {
 
   public static Range list(GrpcCluster promoted, GrpcCluster fenced, Consumer<Event> events)
       throws IOException {
-    Promotion promotion = promoted.describe().getState().getPromotion();
-    if (!promotion.getForced()) {
-      throw new Conflict(
-          "the local cluster was not promoted by force; pass the new primary as --endpoints, and"
-              + " the fenced cluster as --remote-endpoints");
-    }
+    StandbyStatus primary = promoted.describe();
     StandbyStatus old = fenced.describe();
-    long predecessor = promotion.getPredecessor().getIncarnation();
-    if (!Incarnations.isCurrentOrEarlier(old, predecessor)) {
-      throw new Conflict(
-          "the remote endpoints do not belong to the previous primary; if it was restored, its"
-              + " extra writes are gone");
-    }
-    if (old.getState().getRole() != Role.FENCED) {
-      throw new Conflict(
-          "the previous primary is not fenced yet; start standby run for the new primary");
-    }
-    // After a quorum recovery, the fenced cluster may have reused revision numbers that the
-    // promoted cluster had already replicated. Those revisions count as lost too.
-    long kept =
-        Incarnations.findEarlier(old, predecessor)
-            .map(EarlierIncarnation::getRevision)
-            .orElse(Long.MAX_VALUE);
-    long first = Math.min(promotion.getRevision(), kept) + 1;
+    long first = lastCommonRevision(primary, old) + 1;
     LostWrites lost = new LostWrites(first, old.getRevision(), events);
     while (lost.next <= lost.last) {
       var _ = fenced.call(lost::watch);
@@ -81,6 +59,39 @@ public final class LostWrites {
       }
     }
     return new Range(first, lost.last, lost.compactedBefore);
+  }
+
+  /// The last revision that both clusters are known to share. Without a promotion that links them,
+  /// it is 1, the revision of an empty store.
+  ///
+  /// @throws Conflict unless `old` is fenced, and `primary` has replaced it
+  static long lastCommonRevision(StandbyStatus primary, StandbyStatus old) throws Conflict {
+    if (!PairTable.isPrimary(primary)) {
+      throw new Conflict(
+          "the local cluster is not the primary; pass the new primary as --endpoints, and the"
+              + " fenced cluster as --remote-endpoints");
+    }
+    if (!Epochs.shareHistory(primary, old)) {
+      throw new Conflict(
+          "the remote endpoints do not belong to the previous primary; if it was restored, its"
+              + " extra writes are gone");
+    }
+    if (!PairTable.isFenced(old)) {
+      throw new Conflict(
+          "the remote cluster is not fenced: " + PairTable.match(primary, old).message());
+    }
+    Promotion promotion = primary.getState().getPromotion();
+    long predecessor = promotion.getPredecessor().getIncarnation();
+    if (!Incarnations.isCurrentOrEarlier(old, predecessor)) {
+      return 1;
+    }
+    // After a quorum recovery, the fenced cluster may have reused revision numbers that the
+    // promoted cluster had already replicated. Those revisions count as lost too.
+    long kept =
+        Incarnations.findEarlier(old, predecessor)
+            .map(EarlierIncarnation::getRevision)
+            .orElse(Long.MAX_VALUE);
+    return Math.min(promotion.getRevision(), kept);
   }
 
   /// Reports events until the last revision, or until it meets a compaction. Returns the
