@@ -1,6 +1,7 @@
 package io.coxswain.tools.standby;
 
 import io.coxswain.api.standby.FenceCause;
+import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.tools.standby.PairTable.Match;
@@ -9,20 +10,33 @@ import java.io.IOException;
 /// The clients of the local and the remote cluster of a primary and standby pair. Each thread needs
 /// its own instance.
 public record Pair(Cluster local, Cluster remote, PairMemory memory) {
+  private static final int OBSERVE_ATTEMPTS = 5;
+
   Match observe() throws IOException {
     return observe(local.describe());
   }
 
-  /// Returns a state that the pair was in at one moment. The local status is read before and after the
-  /// remote one, because a switchover between two reads would look like two primaries.
+  /// Returns the state of the pair. A switchover between two reads would look like two primaries, so
+  /// the local status is read again after the remote one. `FOLLOWING` needs no such confirmation,
+  /// because a member ignores a replay that is out of date.
   ///
-  /// @param before a local status that was just read
-  Match observe(StandbyStatus before) throws IOException {
-    StandbyStatus other = describeRemote();
-    StandbyStatus after = local.describe();
-    return isSamePhase(before, after)
-        ? PairTable.match(memory.withDivergence(before), other)
-        : observe(after);
+  /// @param first a local status that was just read
+  Match observe(StandbyStatus first) throws IOException {
+    StandbyStatus before = first;
+    for (int attempt = 0; attempt < OBSERVE_ATTEMPTS; attempt++) {
+      Match match = PairTable.match(memory.withDivergence(before), describeRemote());
+      if (match.state() == PairState.FOLLOWING) {
+        return match;
+      }
+      StandbyStatus after = local.describe();
+      if (isSamePhase(before, after)) {
+        return match;
+      }
+      before = after;
+    }
+    throw new IOException(
+        "the local cluster keeps changing its role or identity; check that --endpoints names only"
+            + " one cluster");
   }
 
   StandbyStatus describeRemote() throws IOException {
