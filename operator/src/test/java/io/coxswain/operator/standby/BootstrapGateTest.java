@@ -35,17 +35,24 @@ class BootstrapGateTest {
     assertThat(pair.world.settle()).isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({"NOT_ASKED, other, 60", "NOT_ASKED, east, 180", "REMOTE_SILENT, east, 60"})
-  void silenceDelaysTheStartAndIsReportedUntilTheFirstContact(
-      BootstrapVerdict verdict, String secret, int seconds) {
-    cluster.sources = new CertificateSources(Map.of(secret, new SecretView(Map.of())), Map.of());
-    pair.observe(ReplicatorReport.newBuilder().setBootstrap(verdict));
-    pair.after(Duration.ofSeconds(seconds - 35));
+  @Test
+  void aReplicatorThatDoesNotStartIsAwaitedForThreeMinutes() {
+    cluster.sources = new CertificateSources(Map.of("east", new SecretView(Map.of())), Map.of());
+    pair.observe(ReplicatorReport.newBuilder());
+    pair.after(Duration.ofSeconds(145));
     assertThat(cluster.helpers.deployed).startsWith("standby", "run");
     assertThat(cluster.pods).isEmpty();
 
     pair.after(Duration.ofSeconds(20));
+    assertThat(pair.condition("Ready")).startsWith("True BootstrapUnchecked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_ASKED, other", "REMOTE_SILENT, east"})
+  void aStartWithoutAResponseIsPromptAndReported(BootstrapVerdict verdict, String secret) {
+    cluster.sources = new CertificateSources(Map.of(secret, new SecretView(Map.of())), Map.of());
+    pair.observe(ReplicatorReport.newBuilder().setBootstrap(verdict));
+    pair.run();
     assertThat(pair.condition("Ready")).startsWith("True BootstrapUnchecked");
     pair.observe(PairScenario.report(PairState.TWO_PRIMARIES));
     assertThat(pair.condition("ReplicationHealthy")).startsWith("False TwoPrimaries");
