@@ -75,6 +75,19 @@ public final class ClientCredentials {
         : Optional.empty();
   }
 
+  /// These credentials with the given password, and without a fallback password.
+  public ClientCredentials withOnlyPassword(String password) {
+    return new ClientCredentials(
+        origin,
+        name ->
+            switch (name) {
+              case PASSWORD -> Optional.of(password);
+              case PREVIOUS_PASSWORD -> Optional.empty();
+              default -> read(name);
+            },
+        serverName);
+  }
+
   /// The source of the credentials, for error messages.
   public String origin() {
     return origin;

@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,8 @@ final class Login implements ClientInterceptor {
   /// Returns the login interceptor, or an empty list if the credentials have no username.
   static List<ClientInterceptor> of(ClientCredentials credentials) throws IOException {
     String password = credentials.read(ClientCredentials.PASSWORD).orElse("");
-    Optional<String> previous = credentials.read(ClientCredentials.PREVIOUS_PASSWORD);
+    Optional<String> previous =
+        readPreviousPassword(credentials).filter(found -> !found.equals(password));
     return credentials
         .read(ClientCredentials.USERNAME)
         .<ClientInterceptor>map(name ->
@@ -45,6 +47,16 @@ final class Login implements ClientInterceptor {
                 previous))
         .stream()
         .toList();
+  }
+
+  private static Optional<String> readPreviousPassword(ClientCredentials credentials)
+      throws IOException {
+    try {
+      return credentials.read(ClientCredentials.PREVIOUS_PASSWORD);
+    } catch (AccessDeniedException _) {
+      // A replicator writes the file for its own user only. Other users can share the directory.
+      return Optional.empty();
+    }
   }
 
   @Override

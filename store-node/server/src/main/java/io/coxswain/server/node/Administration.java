@@ -85,7 +85,8 @@ final class Administration {
                 core.requests(),
                 core.state()::standbyStatus,
                 this::featureLevel,
-                limits)
+                limits,
+                clock)
             .bindService());
   }
 

@@ -3,11 +3,15 @@ package io.coxswain.tools.command;
 import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.Identity;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
+import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.StandbyGrpc;
+import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
 import io.coxswain.client.Failures;
 import io.coxswain.client.MemberCall;
 import io.coxswain.tools.standby.GrpcCluster;
+import io.coxswain.tools.standby.PairTable;
 import io.coxswain.tools.standby.TakeoverCheck;
 import java.io.IOException;
 import java.net.URI;
@@ -93,6 +97,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
   /// The level to request, where 0 is the highest that the member supports.
   private int targetLevel(Connection connection) throws IOException {
     if (remote == null) {
+      requireSupportInPair(connection);
       return 0;
     }
     int level =
@@ -107,6 +112,28 @@ final class FeatureLevelCommand implements Callable<Integer> {
       }
     }
     return level;
+  }
+
+  /// Fails if the cluster is in a pair, unless its replicator has published that the other cluster
+  /// supports the new level.
+  private static void requireSupportInPair(Connection connection) throws IOException {
+    Identity member = connection.call(MemberCall.describe(DESCRIBE_TIMEOUT)).getIdentity();
+    int current = member.getClusterFeatureLevel();
+    // A pair needs level 2.
+    if (current < 2 || current >= member.getFeatureLevel()) {
+      return;
+    }
+    StandbyStatus status =
+        connection.call(
+            MemberCall.of(
+                StandbyGrpc.getDescribeMethod(),
+                DescribeStandbyRequest.getDefaultInstance(),
+                DESCRIBE_TIMEOUT));
+    if (!PairTable.allowsFeatureLevel(status, member.getFeatureLevel())) {
+      throw new IOException(
+          "cannot raise the feature level to %d: the other cluster of this pair is not known to support it; upgrade that cluster, and pass it as --remote-endpoints"
+              .formatted(member.getFeatureLevel()));
+    }
   }
 
   private Connection connect(URI url) {

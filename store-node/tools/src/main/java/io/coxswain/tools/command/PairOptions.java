@@ -1,5 +1,7 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.client.ClientCredentials;
+import io.coxswain.client.Endpoints;
 import io.coxswain.tools.standby.ConnectionProblems;
 import io.coxswain.tools.standby.GrpcCluster;
 import io.coxswain.tools.standby.Pair;
@@ -8,6 +10,7 @@ import io.coxswain.tools.standby.Promoter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -31,6 +34,16 @@ final class PairOptions {
     return new GrpcCluster("the remote cluster", remote.endpoints(local.credentials));
   }
 
+  /// Fails unless the local cluster accepts this password.
+  void logInLocally(String password) throws IOException {
+    Endpoints all = local.endpoints();
+    Endpoints withPassword =
+        new Endpoints(all.urls(), all.credentials().withOnlyPassword(password), all.serverName());
+    try (GrpcCluster cluster = new GrpcCluster("the local cluster", withPassword)) {
+      var _ = cluster.describe();
+    }
+  }
+
   /// Opens connections that last until the process exits.
   Pair connect() {
     return new Pair(openLocalCluster(), openRemoteCluster(), memory);
@@ -44,10 +57,22 @@ final class PairOptions {
     }
   }
 
+  /// When the client certificate for the remote cluster expires.
+  Optional<Instant> certificateExpiry() {
+    return ConnectionProblems.certificateExpiry(remoteCredentials());
+  }
+
+  private ClientCredentials remoteCredentials() {
+    return remote.endpoints(local.credentials).credentials();
+  }
+
   List<String> certificateWarnings() {
-    return Stream.of(local.endpoints(), remote.endpoints(local.credentials))
-        .flatMap(cluster ->
-            ConnectionProblems.certificateWarning(cluster.credentials(), Instant.now()).stream())
+    Instant now = Instant.now();
+    return Stream.of(
+            ConnectionProblems.certificateWarning(local.endpoints().credentials(), now),
+            ConnectionProblems.certificateWarning(remoteCredentials(), now),
+            ConnectionProblems.remoteCertificateWarning(memory, now))
+        .flatMap(Optional::stream)
         .distinct()
         .toList();
   }

@@ -55,8 +55,12 @@ final class PromoteCommand implements Callable<Integer> {
     if (force && bump < 1) {
       return Commands.fail("--bump-revision must be at least 1");
     }
-    pair.certificateWarnings().forEach(warning -> print("WARNING: " + warning));
-    pair.withPromoter(PromoteCommand::print, this::run);
+    try {
+      pair.withPromoter(PromoteCommand::print, this::run);
+    } finally {
+      // The other site's certificate is known only after a call to its cluster.
+      pair.certificateWarnings().forEach(warning -> print("WARNING: " + warning));
+    }
     return 0;
   }
 

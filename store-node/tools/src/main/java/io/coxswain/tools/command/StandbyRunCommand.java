@@ -5,6 +5,7 @@ import io.coxswain.tools.archive.ArchivedLog;
 import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.process.StatusServer;
 import io.coxswain.tools.standby.PairMonitor;
+import io.coxswain.tools.standby.PreviousPassword;
 import io.coxswain.tools.standby.Promoter;
 import io.coxswain.tools.standby.PromotionRequests;
 import io.coxswain.tools.standby.PromotionRequests.Kind;
@@ -59,15 +60,25 @@ final class StandbyRunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    ReplicatorLoop loop =
-        new ReplicatorLoop(
-            new Replicator(pair.connect(), archive()), new PairMonitor(pair.connect()));
+    Replicator replicator = new Replicator(pair.connect(), archive());
+    PairMonitor monitor = new PairMonitor(pair.connect(), pair::certificateExpiry);
+    ReplicatorLoop loop = new ReplicatorLoop(replicator, monitor);
     PromotionRequests requests = new PromotionRequests(this::promote, Thread::startVirtualThread);
     try (StatusServer server =
         new StatusServer(listen.withPort(port), () -> report(loop, requests))) {
-      tokens.token().ifPresent(token -> server.acceptRequests(token, requests::accept));
+      tokens
+          .token()
+          .ifPresent(token -> {
+            server.acceptRequests(token, requests::accept);
+            server.acceptPosts(
+                "/spec/", token, result -> monitor.setSpecDiffers(result.equals("differs")));
+          });
       server.servePublic("/metrics", loop::metrics);
       loop.start(Commands::haltOnCrash);
+      if (pair.local.credentials != null) {
+        new PreviousPassword(pair.local.credentials, replicator::status, pair::logInLocally)
+            .start(Commands::haltOnCrash);
+      }
       Thread.currentThread().join();
     }
     return 0;

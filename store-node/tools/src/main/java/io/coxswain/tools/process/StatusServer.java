@@ -72,7 +72,11 @@ public final class StatusServer implements AutoCloseable {
 
   /// Serves `POST /requests/NAME` for clients that send the bearer token.
   public void acceptRequests(Token token, Consumer<String> requests) {
-    String path = "/requests/";
+    acceptPosts("/requests/", token, requests);
+  }
+
+  /// Passes the name that follows `path` to `requests`, for each POST with the bearer token.
+  public void acceptPosts(String path, Token token, Consumer<String> requests) {
     serveAuthenticated(
         path,
         token,
@@ -82,8 +86,8 @@ public final class StatusServer implements AutoCloseable {
             respond(
                 exchange,
                 HttpURLConnection.HTTP_BAD_REQUEST,
-                "use POST /requests/NAME, where NAME has 1 to 64 letters, digits, dots, hyphens or"
-                    + " underscores\n");
+                "use POST %sNAME, where NAME has 1 to 64 letters, digits, dots, hyphens or underscores%n"
+                    .formatted(path));
           } else {
             requests.accept(name);
             respond(exchange, HttpURLConnection.HTTP_ACCEPTED, "accepted\n");

@@ -4,6 +4,7 @@ import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import java.io.IOException;
@@ -19,6 +20,9 @@ public interface Cluster {
 
   /// Describes the members that respond, and fails if none does.
   List<DescribeResponse> members() throws IOException;
+
+  /// Gives this site's report to the members that respond, and fails if none accepts it.
+  void publish(SiteReport report) throws IOException;
 
   void disarm(AlarmMember alarm) throws IOException;
 

@@ -79,19 +79,49 @@ public final class ConnectionProblems {
 
   private static Optional<String> warningIfExpiresBefore(
       ClientCredentials credentials, Instant limit) {
-    String file = ClientCredentials.CERTIFICATE + " in " + credentials.origin();
     try {
-      Optional<String> text = credentials.read(ClientCredentials.CERTIFICATE);
-      if (text.isEmpty()) {
-        return Optional.empty();
-      }
-      return Optional.of(
-              new Pem(file, text.get()).certificates().getFirst().getNotAfter().toInstant())
+      return readExpiry(credentials)
           .filter(limit::isAfter)
           .map(expiry ->
-              "%s is not valid after %s; replace it with a current copy".formatted(file, expiry));
+              "%s is not valid after %s; replace it with a current copy"
+                  .formatted(certificateFile(credentials), expiry));
     } catch (IOException unreadable) {
       return Optional.of(Failures.describe(unreadable));
     }
+  }
+
+  /// A warning if the other site has published that its client certificate expires within 30 days.
+  public static Optional<String> remoteCertificateWarning(PairMemory memory, Instant now) {
+    return memory
+        .lastRemoteStatus()
+        .map(remote -> remote.getSite().getCertificateExpirySeconds())
+        .filter(seconds -> seconds != 0)
+        .map(Instant::ofEpochSecond)
+        .filter(now.plus(EXPIRY_NOTICE)::isAfter)
+        .map(expiry ->
+            "the other site's certificate for this cluster is not valid after %s; give it a current copy"
+                .formatted(expiry));
+  }
+
+  /// When the client certificate expires; empty if it is missing or unreadable.
+  public static Optional<Instant> certificateExpiry(ClientCredentials credentials) {
+    try {
+      return readExpiry(credentials);
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Instant> readExpiry(ClientCredentials credentials) throws IOException {
+    Optional<String> text = credentials.read(ClientCredentials.CERTIFICATE);
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    Pem pem = new Pem(certificateFile(credentials), text.get());
+    return Optional.of(pem.certificates().getFirst().getNotAfter().toInstant());
+  }
+
+  private static String certificateFile(ClientCredentials credentials) {
+    return ClientCredentials.CERTIFICATE + " in " + credentials.origin();
   }
 }

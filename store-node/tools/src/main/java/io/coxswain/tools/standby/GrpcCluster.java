@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
@@ -61,6 +62,12 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   @Override
   public List<DescribeResponse> members() throws IOException {
     return runExplainingFailures(() -> members.call(MemberCall.describe(CALL_TIMEOUT)));
+  }
+
+  @Override
+  public void publish(SiteReport report) throws IOException {
+    var _ =
+        runExplainingFailures(() -> members.call(member -> standbyStub(member).publish(report)));
   }
 
   @Override

@@ -4,20 +4,30 @@ import io.coxswain.api.standby.BootstrapVerdict;
 import io.coxswain.api.standby.Obstacle;
 import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.api.standby.SiteReport;
 import io.coxswain.client.Failures;
 import io.coxswain.tools.standby.PairTable.Match;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Runs the checks that are too slow for every step of the [Replicator]. Only [#report] is thread-safe.
+/// Runs the checks that are too slow for every step of the [Replicator]. It publishes the findings
+/// for the other site. Only [#report] and [#setSpecDiffers] are thread-safe.
 public final class PairMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(PairMonitor.class);
+
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /// The clusters' hashes are compared once per this many checks, which is about hourly.
   static final int CHECKS_PER_COMPARISON = 360;
 
   private final Pair pair;
+  private final Supplier<Optional<Instant>> certificateExpiry;
+  private volatile boolean specDiffers;
   private volatile ReplicatorReport report = ReplicatorReport.getDefaultInstance();
 
   /// The primary's revision at the previous check.
@@ -25,19 +35,33 @@ public final class PairMonitor {
 
   private int checksSinceComparison;
 
-  public PairMonitor(Pair pair) {
+  PairMonitor(Pair pair) {
+    this(pair, Optional::empty);
+  }
+
+  /// @param certificateExpiry when the client certificate for the remote cluster expires
+  public PairMonitor(Pair pair, Supplier<Optional<Instant>> certificateExpiry) {
     this.pair = pair;
+    this.certificateExpiry = certificateExpiry;
+  }
+
+  /// Records whether the local StoreCluster has other users or limits than the primary.
+  public void setSpecDiffers(boolean differs) {
+    specDiffers = differs;
   }
 
   /// Returns the part of the replicator's report that this monitor fills in.
   ReplicatorReport report() {
-    return report;
+    ReplicatorReport.Builder current = report.toBuilder();
+    current.getSiteBuilder().setSpecDiffers(specDiffers);
+    return current.build();
   }
 
   /// Checks the pair, and returns the delay until the next check.
   Duration step() throws IOException {
     Optional<Match> following =
         check().filter(match -> match.state() == PairState.FOLLOWING && match.localIsSecond());
+    publish();
     if (following.isPresent()) {
       var _ = SpaceAlarms.disarmIfRepaired(pair);
       if (++checksSinceComparison >= CHECKS_PER_COMPARISON) {
@@ -51,14 +75,30 @@ public final class PairMonitor {
     return INTERVAL;
   }
 
+  private void publish() {
+    try {
+      pair.local().publish(report().getSite());
+    } catch (IOException failed) {
+      // The check reports members that are down, and those of release 0.3 accept no report.
+      LOG.atDebug().setCause(failed).log("cannot publish this site's report");
+    }
+  }
+
   private Optional<Match> check() {
     ReplicatorReport.Builder next =
         ReplicatorReport.newBuilder().setBootstrap(BootstrapVerdict.REMOTE_SILENT);
+    SiteReport.Builder site = next.getSiteBuilder().setRemoteUnreachable(true);
+    certificateExpiry
+        .get()
+        .map(Instant::getEpochSecond)
+        .ifPresent(site::setCertificateExpirySeconds);
     try {
       next.setBootstrap(PairTable.bootstrapVerdict(pair.describeRemote()));
       next.setRemoteSupportedLevel(TakeoverCheck.supportedLevel(pair.remote()));
+      site.setRemoteUnreachable(false).setRemoteSupportedLevel(next.getRemoteSupportedLevel());
       Match match = pair.observe();
       next.setTakeover(TakeoverCheck.run(pair, match, dueRevision));
+      next.getTakeoverBuilder().addAllObstacles(TakeoverCheck.publishedObstacles(match));
       dueRevision = match.canReplicate() ? match.first().getRevision() : 0;
       return Optional.of(match);
     } catch (IOException failed) {

@@ -166,6 +166,14 @@ public final class PairTable {
         : BootstrapVerdict.REMOTE_EMPTY;
   }
 
+  /// Whether a cluster may be raised to a feature level without asking the other cluster. A primary
+  /// counts as part of a pair only while its replicator publishes reports.
+  public static boolean allowsFeatureLevel(StandbyStatus cluster, int level) {
+    return cluster.hasSite()
+        ? cluster.getSite().getRemoteSupportedLevel() >= level
+        : cluster.getState().getRole() != Role.STANDBY;
+  }
+
   static boolean isPrimary(StandbyStatus cluster) {
     return cluster.getState().getRole() == Role.PRIMARY;
   }

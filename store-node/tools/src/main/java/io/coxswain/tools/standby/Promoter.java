@@ -47,6 +47,7 @@ public final class Promoter {
       throw new Conflict(match.message());
     }
     if (PairTable.isPrimary(match.remote())) {
+      warnOf(TakeoverCheck.publishedObstacles(match));
       requireNoObstacle(match);
       compareData();
       catchUp();
@@ -67,6 +68,7 @@ public final class Promoter {
   /// Fails unless the standby could take over now. It works in either site, and changes nothing.
   public void dryRun() throws IOException {
     Match match = observe(pair.local().describe());
+    warnOf(TakeoverCheck.publishedObstacles(match));
     requireNoObstacle(match);
     progress.accept("The standby could take over now: %s.".formatted(match.message()));
   }
@@ -80,6 +82,10 @@ public final class Promoter {
               .formatted(Failures.describe(unreachable)),
           unreachable);
     }
+  }
+
+  private void warnOf(List<Obstacle> obstacles) {
+    obstacles.forEach(obstacle -> progress.accept("WARNING: %s.".formatted(obstacle.getMessage())));
   }
 
   private void requireNoObstacle(Match match) throws IOException {
@@ -213,8 +219,7 @@ public final class Promoter {
 
   private void fenceRemoteAndReport() {
     try {
-      TakeoverCheck.checkAfterForcedPromotion(pair)
-          .forEach(obstacle -> progress.accept("WARNING: %s.".formatted(obstacle.getMessage())));
+      warnOf(TakeoverCheck.checkAfterForcedPromotion(pair));
       Match match = replicator.reconcileRoles();
       if (match.isLocalSolePrimary() && match.state() == PairState.FENCED) {
         progress.accept(

@@ -2,6 +2,7 @@ package io.coxswain.tools.standby;
 
 import io.coxswain.api.standby.PairState;
 import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.tools.process.Worker;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// Runs a [Replicator] and a [PairMonitor] continuously, and reports their results.
 public final class ReplicatorLoop {
@@ -53,6 +55,15 @@ public final class ReplicatorLoop {
         "must_fence",
         "1 if this cluster was promoted by force, and the previous primary is not fenced yet.",
         report -> report.getLocal().getState().getPromotion().getMustFence() ? 1 : 0);
+    registerGauge(
+        "certificate_expires_timestamp_seconds",
+        "Earliest expiry of the client certificates with which the sites call each other.",
+        report ->
+            Stream.of(report.getSite(), report.getRemote().getSite())
+                .mapToDouble(SiteReport::getCertificateExpirySeconds)
+                .filter(seconds -> seconds != 0)
+                .min()
+                .orElse(Double.POSITIVE_INFINITY));
   }
 
   private void registerGauge(String name, String help, ToDoubleFunction<ReplicatorReport> value) {

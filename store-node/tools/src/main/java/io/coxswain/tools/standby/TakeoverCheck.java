@@ -37,6 +37,24 @@ public final class TakeoverCheck {
         .build();
   }
 
+  /// The obstacles that only one site can find, and that its replicator has published. They may be
+  /// minutes old, so they do not stop a promotion.
+  static List<Obstacle> publishedObstacles(Match match) {
+    TakeoverCheck check = new TakeoverCheck();
+    if (match.canReplicate()) {
+      check.addObstacleUnless(
+          !match.remote().getSite().getRemoteUnreachable(),
+          Kind.UNREACHABLE,
+          "the other site cannot call this cluster; check its --remote-endpoints and credentials");
+      check.addObstacleUnless(
+          !match.second().getSite().getSpecDiffers(),
+          Kind.SPEC,
+          "the standby's spec differs from the primary's users or limits; its condition"
+              + " TakeoverReady lists the differences");
+    }
+    return List.copyOf(check.obstacles);
+  }
+
   /// Runs the checks that need no call to the old primary, after a forced promotion of the local
   /// cluster.
   static List<Obstacle> checkAfterForcedPromotion(Pair pair) throws IOException {

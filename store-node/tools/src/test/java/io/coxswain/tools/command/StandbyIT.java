@@ -216,7 +216,7 @@ class StandbyIT {
   private void rotatesThePassword(
       MemberProcess east, MemberProcess west, HelperProcess<ReplicatorReport> replicator)
       throws Exception {
-    Files.writeString(directory.resolve("previous-password"), password);
+    replicator.await(_ -> Files.exists(directory.resolve("previous-password")));
     password = "new";
     Files.writeString(directory.resolve("password"), password);
     var _ =
@@ -231,7 +231,6 @@ class StandbyIT {
     var _ = logIn(east);
     long revision = east.put("rotated", "1");
     replicator.await(report -> report.getLocal().getRevision() == revision);
-    Files.delete(directory.resolve("previous-password"));
     var _ = logIn(west);
   }
 
@@ -241,6 +240,7 @@ class StandbyIT {
     replicator.await(
         report -> report.hasTakeover() && report.getTakeover().getObstaclesCount() == 0);
     assertThat(replicator.page("/metrics")).contains("coxswain_standby_takeover_ready ");
+    replicator.await(report -> report.getLocal().getSite().getRemoteSupportedLevel() >= 3);
     standby("promote", east, west, "--dry-run").succeedsWith("The standby could take over now");
     List<String> check =
         List.of(

@@ -10,6 +10,8 @@ import io.coxswain.server.statemachine.apply.LoggedState;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +41,9 @@ class TakeoverCheckTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNRECOGNIZED")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"SPEC", "UNRECOGNIZED"})
   void anObstacleShowsInBothSitesAndStopsOnlyAPlannedPromotion(Obstacle.Kind kind)
       throws IOException {
     Promoter promoter = new Promoter(west.pairedWith(east), printed::add);
@@ -67,6 +71,11 @@ class TakeoverCheckTest {
         east.state.flush();
         east.state.recoverAs(3);
       }
+      case SPEC -> {
+        PairMonitor monitor = new PairMonitor(west.pairedWith(east));
+        monitor.setSpecDiffers(true);
+        monitor.step();
+      }
       case BEHIND -> east.firstIndex = 100;
       case ALARM -> RandomClient.setAlarm(west.state, AlarmType.CORRUPT, true);
       case CAPACITY -> {
@@ -93,6 +102,46 @@ class TakeoverCheckTest {
     assertThat(obstacles(monitor)).containsExactly(Obstacle.Kind.BEHIND);
     new Replicator(west.pairedWith(east), Optional.empty()).step();
     assertThat(obstacles(monitor)).isEmpty();
+  }
+
+  @Test
+  void thePrimarysSiteLearnsThatTheStandbysSpecDiffers() throws IOException {
+    cause(Obstacle.Kind.SPEC);
+
+    assertThat(obstacles(new PairMonitor(east.pairedWith(west))))
+        .containsExactly(Obstacle.Kind.SPEC);
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
+    assertThat(printed.getFirst()).startsWith("WARNING: the standby's spec differs");
+    assertThat(obstacles(new PairMonitor(east.pairedWith(west)))).isEmpty();
+  }
+
+  @Test
+  void theStandbysSiteLearnsOfThePrimarysBrokenLinkAndCertificate() throws IOException {
+    Instant expiry = Instant.parse("2030-01-31T00:00:00Z");
+    UnreliableCluster wrongUrl = new UnreliableCluster(west.state);
+    wrongUrl.disturbance =
+        () -> {
+          throw new IOException("unknown host");
+        };
+    new PairMonitor(east.pairedWith(wrongUrl), () -> Optional.of(expiry)).step();
+    Pair pair = west.pairedWith(east);
+
+    assertThat(obstacles(new PairMonitor(pair))).containsExactly(Obstacle.Kind.UNREACHABLE);
+    Instant due = expiry.minus(Duration.ofDays(30));
+    assertThat(ConnectionProblems.remoteCertificateWarning(pair.memory(), due)).isEmpty();
+    assertThat(ConnectionProblems.remoteCertificateWarning(pair.memory(), due.plusSeconds(1)))
+        .isPresent();
+  }
+
+  @Test
+  void aPairedClusterNeedsTheOthersSupportForAFeatureLevel() throws IOException {
+    assertThat(PairTable.allowsFeatureLevel(east.state.describe(), 3)).isTrue();
+    assertThat(PairTable.allowsFeatureLevel(west.state.describe(), 3)).isFalse();
+    for (int supported : List.of(2, 3)) {
+      west.member.getIdentityBuilder().setFeatureLevel(supported);
+      new PairMonitor(east.pairedWith(west)).step();
+      assertThat(PairTable.allowsFeatureLevel(east.describe(), 3)).isEqualTo(supported == 3);
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.standby.RequestLimits;
+import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.server.statemachine.apply.LoggedState;
@@ -27,6 +28,7 @@ final class UnreliableCluster implements Cluster {
   final DescribeResponse.Builder member = DescribeResponse.newBuilder();
 
   final RequestLimits.Builder limits = RequestLimits.newBuilder();
+  SiteReport site = SiteReport.getDefaultInstance();
   Observer observer = (_, _, _) -> {};
 
   interface Observer {
@@ -71,13 +73,18 @@ final class UnreliableCluster implements Cluster {
   }
 
   @Override
+  public void publish(SiteReport report) {
+    site = report;
+  }
+
+  @Override
   public void disarm(AlarmMember alarm) {
     RandomClient.setAlarm(state, alarm.getAlarm(), false);
   }
 
   @Override
   public StandbyStatus describe() throws IOException {
-    return disturbed(state::describe).toBuilder().setLimits(limits).build();
+    return disturbed(state::describe).toBuilder().setLimits(limits).setSite(site).build();
   }
 
   @Override

@@ -1,11 +1,15 @@
 package io.coxswain.server.frontend.admin;
 
+import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.PublishResponse;
 import io.coxswain.api.standby.RequestLimits;
+import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.statemachine.apply.StandbyChanges;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.Reads;
@@ -13,16 +17,25 @@ import io.coxswain.server.statemachine.contract.RequestKind;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// Implements `coxswain.standby.v1.Standby`, which reads and changes the cluster's standby state.
 public final class StandbyService extends StandbyGrpc.StandbyImplBase {
+  /// A replicator publishes its report every ten seconds, except while it compares hashes.
+  private static final Duration REPORT_LIFETIME = Duration.ofMinutes(5);
+
   private final Proposals proposals;
   private final Reads reads;
   private final AppliedStatus status;
   private final Supplier<FeatureLevel> level;
   private final RequestLimits limits;
+  private final Clock clock;
+  private volatile Optional<Published> published = Optional.empty();
+
+  private record Published(SiteReport report, long atNanos) {}
 
   /// Reads the status that this member has applied.
   public interface AppliedStatus {
@@ -34,18 +47,38 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
       Reads reads,
       AppliedStatus status,
       Supplier<FeatureLevel> level,
-      RequestLimits limits) {
+      RequestLimits limits,
+      Clock clock) {
     this.proposals = proposals;
     this.reads = reads;
     this.status = status;
     this.level = level;
     this.limits = limits;
+    this.clock = clock;
   }
 
   @Override
   public void describe(DescribeStandbyRequest request, StreamObserver<StandbyStatus> client) {
+    UnaryResponses.send(client, currentStatus().thenApply(this::withLimitsAndSiteReport));
+  }
+
+  private StandbyStatus withLimitsAndSiteReport(StandbyStatus replicated) {
+    StandbyStatus.Builder response = replicated.toBuilder().setLimits(limits);
+    published
+        .filter(last -> clock.nanoTime() - last.atNanos() < REPORT_LIFETIME.toNanos())
+        .map(Published::report)
+        .ifPresent(response::setSite);
+    return response.build();
+  }
+
+  @Override
+  public void publish(SiteReport request, StreamObserver<PublishResponse> client) {
+    // Without unknown fields, the retained report has a bounded size.
+    SiteReport report =
+        request.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+    published = Optional.of(new Published(report, clock.nanoTime()));
     UnaryResponses.send(
-        client, currentStatus().thenApply(read -> read.toBuilder().setLimits(limits).build()));
+        client, CompletableFuture.completedFuture(PublishResponse.getDefaultInstance()));
   }
 
   private CompletableFuture<StandbyStatus> currentStatus() {
