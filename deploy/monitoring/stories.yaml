@@ -46,6 +46,7 @@ calm:
     coxswain_standby_lag_seconds: 0.2+0x120
     coxswain_standby_must_fence: 0+0x120
     coxswain_standby_two_primaries: 0+0x120
+    coxswain_standby_certificate_expires_timestamp_seconds: 3456000+0x120
   operator:
     up: 1+0x120
     coxswain_operator_leader: 1+0x120
@@ -319,6 +320,13 @@ stories:
     quiet until: 10
     by: 11
     fires: {CoxswainTwoPrimaries: {namespace: shop, storecluster: config}}
+
+  - story: Nobody copies the renewed certificate to the other site
+    replicator:
+      coxswain_standby_certificate_expires_timestamp_seconds: 2592570+0x120
+    quiet until: 24
+    by: 25
+    fires: {CoxswainCopiedCertificateExpiring: {namespace: shop, storecluster: config}}
 
   - story: The spec of the standby lacks a user
     operator:

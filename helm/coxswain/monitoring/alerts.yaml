@@ -251,6 +251,15 @@ groups:
           description: Their data diverges. Choose the cluster to keep, and fence the other one.
           runbook: docs/monitoring.md#coxswaintwoprimaries
 
+      - alert: CoxswainCopiedCertificateExpiring
+        expr: min by (namespace, storecluster) (coxswain_standby_certificate_expires_timestamp_seconds) - time() < 30 * 24 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A certificate between StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} and the other cluster of its pair expires in {{ $value | humanizeDuration }}.
+          description: Replication and fencing need it. Copy it again with `kubectl coxswain standby-credentials`.
+          runbook: docs/monitoring.md#coxswaincopiedcertificateexpiring
+
       - alert: CoxswainTakeoverBlocked
         expr: max by (namespace, release) (coxswain_operator_clusters{condition="TakeoverReady", status="False"}) > 0
         for: 15m

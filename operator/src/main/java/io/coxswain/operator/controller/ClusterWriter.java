@@ -80,6 +80,10 @@ public interface ClusterWriter {
   /// Sends a request to an auxiliary pod, and returns whether it responded.
   boolean sendAuxiliaryRequest(ClusterView view, String address, String name);
 
+  /// Tells the replicator whether the spec differs from the primary's users and limits. A failure is
+  /// ignored, because the next reconcile tries again.
+  void sendSpecComparison(ClusterView view, String address, boolean differs);
+
   /// The writes to PVCs.
   interface Volumes {
     void grow(ClusterView view, VolumeView volume, String size);

@@ -424,4 +424,9 @@ final class KubernetesWriter implements ClusterWriter {
   public boolean sendAuxiliaryRequest(ClusterView view, String address, String name) {
     return AuxiliaryClient.request(address, AuxiliaryAccess.token(view), name);
   }
+
+  @Override
+  public void sendSpecComparison(ClusterView view, String address, boolean differs) {
+    AuxiliaryClient.sendSpecComparison(address, AuxiliaryAccess.token(view), differs);
+  }
 }

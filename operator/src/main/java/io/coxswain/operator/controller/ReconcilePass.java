@@ -164,6 +164,7 @@ final class ReconcilePass {
     }
     memories.recordObservation(view);
     runner.drainClients(view);
+    runner.shareSpecComparison(view);
     ClusterWriter.Applied applied = kubernetes.apply(view, desired);
     Decision decision = planner.decide(view, applied.refused());
     if (cached && decision instanceof Decision.Act) {

@@ -9,6 +9,7 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.resource.StatefulSets;
+import io.coxswain.operator.standby.SpecDifferences;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.TaskStatuses;
 import io.coxswain.operator.storeclient.AuthChange;
@@ -18,6 +19,7 @@ import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.user.UserPlan;
+import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
@@ -44,6 +46,17 @@ final class StepRunner {
   void drainClients(ClusterView view) {
     ClientDrain.podsToDrain(view)
         .forEach(pod -> view.access().endpoint(pod).ifPresent(adminClient(view)::drainClients));
+  }
+
+  /// Tells the replicator whether the standby's spec differs from the primary, for the other site's
+  /// takeover check. Like [#drainClients], it changes no stored state.
+  void shareSpecComparison(ClusterView view) {
+    view.helpers()
+        .activePod(AuxiliaryPod.REPLICATOR)
+        .flatMap(replicator -> replicator.pod().address())
+        .ifPresent(address ->
+            SpecDifferences.updateForReplicator(view)
+                .ifPresent(differs -> kubernetes.sendSpecComparison(view, address, differs)));
   }
 
   /// Executes a step. A refusal is returned instead of thrown, and the next reconcile plans again.

@@ -37,4 +37,11 @@ public record PreviousCondition(Optional<Condition> condition, Instant now) {
         .filter(since -> !Instant.parse(since).plus(duration).isAfter(now))
         .isPresent();
   }
+
+  /// Whether a problem must be reported as False, because the condition has had the reason `pending`
+  /// for the grace period. A False condition gets no new grace period, so that a restart of its
+  /// source does not hide a failure.
+  public boolean isGracePeriodOver(Reason pending, Duration grace) {
+    return hasStatus("False") || (hasReason(pending) && hasLasted(grace));
+  }
 }

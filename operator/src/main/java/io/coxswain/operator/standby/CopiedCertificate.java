@@ -1,13 +1,15 @@
 package io.coxswain.operator.standby;
 
 import io.coxswain.crd.v1alpha1.StandbySpec;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
-/// Checks the expiry of the client certificate with which this cluster calls the other one. It is a
-/// copy, which no operator renews.
+/// Checks the expiry of the client certificates with which the clusters of a pair call each other.
+/// They are copies, which no operator renews.
 public final class CopiedCertificate {
   /// How long before expiry the warning starts. The other site's operator renews the original 40
   /// days before it expires.
@@ -15,25 +17,37 @@ public final class CopiedCertificate {
 
   private CopiedCertificate() {}
 
-  /// A warning if the certificate expires soon or has expired; otherwise empty.
+  /// A warning if either site's copy expires soon or has expired; otherwise empty.
   public static Optional<String> expiryWarning(ClusterView view) {
     return Optional.ofNullable(view.spec().standby())
         .map(StandbySpec::credentialsSecretName)
-        .flatMap(secret -> expiryWarning(view, secret));
+        .flatMap(secret -> localWarning(view, secret).or(() -> remoteWarning(view)));
   }
 
-  private static Optional<String> expiryWarning(ClusterView view, String secret) {
+  private static Optional<String> remoteWarning(ClusterView view) {
+    return Standbys.report(view)
+        .map(report -> report.getRemote().getSite().getCertificateExpirySeconds())
+        .filter(seconds -> seconds != 0)
+        .map(Instant::ofEpochSecond)
+        .flatMap(expiry -> describeIfDue(view, expiry))
+        .map(expires ->
+            "the other site's certificate for this cluster, which replication and fencing need, %s. Run kubectl coxswain standby-credentials %s -n %s --secret SECRET with the other cluster's spec.standby.credentialsSecretName, and apply its output there"
+                .formatted(expires, view.names().name(), view.names().namespace()));
+  }
+
+  private static Optional<String> localWarning(ClusterView view, String secret) {
     return Optional.ofNullable(view.sources().secrets().get(secret))
         .flatMap(SecretView::keyedCertificate)
         .map(keyed -> keyed.certificate().getNotAfter().toInstant())
-        .filter(view.now().plus(NOTICE)::isAfter)
-        .map(expiry ->
-            "the certificate in Secret %s, which replication and fencing need, %s at %s. In the other site, run kubectl coxswain standby-credentials NAME --secret %s --target-namespace %s, and apply its output here"
-                .formatted(
-                    secret,
-                    view.now().isBefore(expiry) ? "expires" : "expired",
-                    expiry,
-                    secret,
-                    view.names().namespace()));
+        .flatMap(expiry -> describeIfDue(view, expiry))
+        .map(expires ->
+            "the certificate in Secret %s, which replication and fencing need, %s. In the other site, run kubectl coxswain standby-credentials NAME --secret %s --target-namespace %s, and apply its output here"
+                .formatted(secret, expires, secret, view.names().namespace()));
+  }
+
+  private static Optional<String> describeIfDue(ClusterView view, Instant expiry) {
+    return view.now().plus(NOTICE).isAfter(expiry)
+        ? Optional.of((view.now().isBefore(expiry) ? "expires at " : "expired at ") + expiry)
+        : Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package io.coxswain.operator.standby;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.tenant.TenantPlan;
 import io.coxswain.operator.user.InheritedUsers;
 import io.coxswain.operator.view.ClusterView;
@@ -16,6 +17,18 @@ public final class SpecDifferences {
   /// Whether the leader has reported everything that the comparison needs.
   public static boolean areKnown(ClusterView view) {
     return TenantPlan.of(view).isPresent();
+  }
+
+  /// Whether the spec differs, if the replicator has to be told; empty if its report is correct.
+  public static Optional<Boolean> updateForReplicator(ClusterView view) {
+    return Standbys.report(view)
+        .filter(report -> report.hasSite() && areKnown(view))
+        .flatMap(report -> {
+          boolean differs = Standbys.rejectsWrites(view) && describe(view).isPresent();
+          return differs == report.getSite().getSpecDiffers()
+              ? Optional.empty()
+              : Optional.of(differs);
+        });
   }
 
   /// Describes how the spec differs from the replicated users and limits; empty if no difference is

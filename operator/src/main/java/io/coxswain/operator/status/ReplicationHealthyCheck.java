@@ -167,13 +167,10 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     return pendingOrFailingFinding(view, Reason.REPLICATION_FAILING, why);
   }
 
-  /// Returns Unknown while the replicator may still be starting, and False after that. A condition
-  /// that is already False stays False, so that a replicator restart does not hide a failure.
+  /// Returns Unknown while the replicator may still be starting, and False after that.
   private Finding pendingOrFailingFinding(ClusterView view, Reason failure, String why) {
-    PreviousCondition earlier = PreviousCondition.of(view, type());
-    return earlier.hasStatus("False")
-            || (earlier.hasReason(Reason.REPLICATION_PENDING)
-                && earlier.hasLasted(REPLICATOR_START_MAX))
+    return PreviousCondition.of(view, type())
+            .isGracePeriodOver(Reason.REPLICATION_PENDING, REPLICATOR_START_MAX)
         ? Finding.ofFalse(failure, why)
         : Finding.unknown(Reason.REPLICATION_PENDING, why);
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `TakeoverReady`: could the standby take over now? Only the standby's site can check its spec.
+/// `TakeoverReady`: could the standby take over now?
 final class TakeoverReadyCheck implements ConditionCheck {
   /// How long the condition may stay Unknown before it becomes False. This covers a restart of a
   /// member or of the replicator.
@@ -46,8 +46,12 @@ final class TakeoverReadyCheck implements ConditionCheck {
           Reason.TAKEOVER_UNKNOWN, "the check starts when the cluster is available");
     }
     Optional<ReplicatorReport> report = Standbys.report(view).filter(ReplicatorReport::hasTakeover);
+    // A standby lists the differences of its spec, instead of the replicator's summary of them.
     List<Obstacle> obstacles =
-        report.map(found -> found.getTakeover().getObstaclesList()).orElse(List.of());
+        report.stream()
+            .flatMap(found -> found.getTakeover().getObstaclesList().stream())
+            .filter(obstacle -> role != Role.STANDBY || obstacle.getKind() != Obstacle.Kind.SPEC)
+            .toList();
     Optional<String> differences =
         role == Role.STANDBY ? SpecDifferences.describe(view) : Optional.empty();
     String message =
@@ -71,9 +75,7 @@ final class TakeoverReadyCheck implements ConditionCheck {
       return unknownOrBlockedFinding(view, message);
     }
     if (role != Role.STANDBY) {
-      return Finding.ofTrue(
-          Reason.TAKEOVER_POSSIBLE,
-          "the standby could take over; its own condition also covers its users and limits");
+      return Finding.ofTrue(Reason.TAKEOVER_POSSIBLE, "the standby could take over");
     }
     return SpecDifferences.areKnown(view)
         ? Finding.ofTrue(Reason.TAKEOVER_POSSIBLE, "this cluster could take over")
@@ -81,9 +83,8 @@ final class TakeoverReadyCheck implements ConditionCheck {
   }
 
   private Finding unknownOrBlockedFinding(ClusterView view, String why) {
-    PreviousCondition earlier = PreviousCondition.of(view, type());
-    return earlier.hasStatus("False")
-            || (earlier.hasStatus("Unknown") && earlier.hasLasted(UNKNOWN_MAX))
+    return PreviousCondition.of(view, type())
+            .isGracePeriodOver(Reason.TAKEOVER_UNKNOWN, UNKNOWN_MAX)
         ? Finding.ofFalse(Reason.TAKEOVER_BLOCKED, why)
         : Finding.unknown(Reason.TAKEOVER_UNKNOWN, why);
   }

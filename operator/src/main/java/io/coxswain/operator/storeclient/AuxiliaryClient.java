@@ -52,7 +52,16 @@ public final class AuxiliaryClient {
   /// Requests a backup, switchover or promotion, which the pod runs once per `name`. Returns
   /// whether the pod accepted the request.
   public static boolean request(String address, String token, String name) {
-    return send(requestTo(address, "/requests/" + name)
+    return post(address, token, "/requests/" + name);
+  }
+
+  /// Tells a replicator whether its StoreCluster differs from the primary's users and limits.
+  public static void sendSpecComparison(String address, String token, boolean differs) {
+    var _ = post(address, token, differs ? "/spec/differs" : "/spec/agrees");
+  }
+
+  private static boolean post(String address, String token, String path) {
+    return send(requestTo(address, path)
             .header("Authorization", "Bearer " + token)
             .POST(HttpRequest.BodyPublishers.noBody()))
         .isPresent();

@@ -16,10 +16,12 @@ import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -38,6 +40,9 @@ public final class ModelOperator {
     filter.start();
     ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(filter);
   }
+
+  /// Receives the Events that this process writes.
+  public Consumer<Event> eventSink = _ -> {};
 
   private final ModelCluster cluster;
   private final ModelObserver observer;
@@ -72,7 +77,7 @@ public final class ModelOperator {
         };
     ModelWriter writer = new ModelWriter(cluster);
     StoreAdmin store = cluster.workload.admin();
-    EventWriter events = new EventWriter(_ -> {}, Clock.systemUTC());
+    EventWriter events = new EventWriter(event -> eventSink.accept(event), Clock.systemUTC());
     this.pass =
         new ReconcilePass(cluster.settings, observer, planner, writer, store, events, METRICS);
   }

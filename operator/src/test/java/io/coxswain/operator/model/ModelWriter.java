@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -147,6 +148,13 @@ public record ModelWriter(ModelCluster cluster) implements ClusterWriter, Cluste
     cluster.requests.send(
         Step.RequestSwitchover.class::isInstance, () -> cluster.helpers.switches.add(name));
     return true;
+  }
+
+  @Override
+  public void sendSpecComparison(ClusterView view, String address, boolean differs) {
+    var report = Objects.requireNonNull(cluster.helpers.replicator).toBuilder();
+    report.getSiteBuilder().setSpecDiffers(differs);
+    cluster.helpers.replicator = report.build();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.coxswain.operator.multisite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
@@ -81,5 +82,18 @@ public class JoinChecksIT {
     west.edit("{version: '0.3.0'}");
     world.settle();
     assertThat(world.store().voters()).hasSize(3);
+  }
+
+  @Test
+  void bothSitesReportAVersionSkewUntilItIsFixed() {
+    StoreMember member = world.start(2, 1).site("west").pod(0).member();
+    member.version = Optional.of("0.9.0");
+    for (String site : List.of("east", "west")) {
+      assertThat(world.site(site).await("SitesHealthy", "SiteVersionSkew"))
+          .contains("runs 0.9.0", "runs 0.3.0");
+    }
+
+    member.version = Optional.empty();
+    world.site("east").await("SitesHealthy", "SitesConnected");
   }
 }

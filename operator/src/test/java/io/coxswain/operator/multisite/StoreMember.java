@@ -37,6 +37,9 @@ final class StoreMember {
   /// The members that it can connect to.
   List<StoreMember> reaches = List.of();
 
+  /// The version that it reports, if not the default of its operator.
+  Optional<String> version = Optional.empty();
+
   long bootId;
 
   /// When it was last in contact with a leader.
@@ -96,7 +99,7 @@ final class StoreMember {
         group.id,
         id,
         pod.orElseThrow().name,
-        home.cluster.settings.storeVersion(),
+        version.orElse(home.cluster.settings.storeVersion()),
         new MemberReport.FeatureLevel(2, 2),
         raft(followers),
         peers.stream().map(this::link).toList(),

@@ -40,6 +40,7 @@ class PairConditionsTest {
     "UNKNOWN, UNREACHABLE, Unknown Unknown, False False",
     "FOLLOWING, BEHIND, Unknown Unknown, False False",
     "FENCED, PAIR_STATE, False False, False False",
+    "FOLLOWING, SPEC, True False, True False",
     "FOLLOWING, CAPACITY, True False, True False"
   })
   void aPrimaryReportsItsStandby(PairState state, Obstacle.Kind kind, String first, String later) {
@@ -105,5 +106,19 @@ class PairConditionsTest {
     assertThat(pair.condition("Ready"))
         .startsWith("True CertificateExpiring")
         .contains("Secret east", "standby-credentials");
+  }
+
+  @Test
+  void theOtherSitesCopyIsReportedToo() {
+    pair.start(Role.PRIMARY);
+    ReplicatorReport.Builder report = PairScenario.report(PairState.FOLLOWING);
+    Instant expiry = ModelViews.of(cluster).now().plus(Duration.ofDays(31));
+    report.getRemoteBuilder().getSiteBuilder().setCertificateExpirySeconds(expiry.getEpochSecond());
+    pair.observe(report);
+    assertThat(pair.condition("CertificatesReady")).startsWith("True");
+    pair.after(Duration.ofDays(2));
+    assertThat(pair.condition("CertificatesReady"))
+        .startsWith("False CertificateExpiring")
+        .contains("the other site's", "standby-credentials config");
   }
 }

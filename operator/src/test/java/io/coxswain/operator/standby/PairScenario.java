@@ -36,6 +36,7 @@ final class PairScenario {
         ReplicatorReport.newBuilder().setCaughtUp(true).setBootstrap(BootstrapVerdict.REMOTE_EMPTY);
     report.getLocalBuilder().setRevision(1);
     report.getRemoteBuilder().setRevision(1);
+    report.getSiteBuilder().setSpecDiffers(false);
     report.getTakeoverBuilder().setState(state);
     return report;
   }

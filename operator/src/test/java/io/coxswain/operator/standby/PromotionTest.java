@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.api.standby.PairState;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.operator.model.ModelCluster;
+import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +45,21 @@ class PromotionTest {
     assertThat(pair.task("promote: {}")).startsWith("REJECTED").contains(difference);
     assertThat(cluster.helpers.switches).isEmpty();
     assertThat(pair.task("promote: {acceptDifferences: true}")).startsWith("RUNNING");
+  }
+
+  @Test
+  void theReplicatorLearnsWhetherTheSpecDiffers() {
+    inheritShop("users: []");
+    assertThat(replicatorKnowsOfADifference()).isTrue();
+    pair.observe(PairScenario.report(PairState.FOLLOWING));
+    assertThat(replicatorKnowsOfADifference()).as("after its restart").isTrue();
+    pair.auth(SHOP);
+    pair.run();
+    assertThat(replicatorKnowsOfADifference()).isFalse();
+  }
+
+  private boolean replicatorKnowsOfADifference() {
+    return Objects.requireNonNull(cluster.helpers.replicator).getSite().getSpecDiffers();
   }
 
   @Test
@@ -91,8 +110,16 @@ class PromotionTest {
   void aPrimaryDeletesAUserOfItsOwnSpec() {
     pair.auth(SHOP);
     pair.start(Role.PRIMARY);
+    List<Event> events = new ArrayList<>();
+    cluster.operator.eventSink = events::add;
     pair.auth("users: []");
     pair.run();
+    assertThat(events)
+        .filteredOn(event -> event.getReason().equals("UserDeleted"))
+        .map(Event::getMessage)
+        .singleElement()
+        .asString()
+        .contains("shop");
     assertThat(cluster.users.state().users()).doesNotContainKey("shop");
     assertThat(cluster.tenants.stored).isEmpty();
   }
