@@ -37,6 +37,8 @@ enum World {
   SWITCHOVER("io.coxswain.tools.standby.SwitchoverWorld"),
   /// A pair under forced promotions, recoveries, restores and rebuilt sites.
   FAILOVER("io.coxswain.tools.standby.FailoverWorld"),
+  /// Whole members of a cluster that is fenced.
+  FENCED("io.coxswain.server.sim.worlds.FencedStreamsTest$Door"),
 
   /// The operator's planners, in a Kubernetes where anything may happen.
   OPERATOR("io.coxswain.operator.model.HostileKubernetes"),
@@ -49,11 +51,13 @@ enum World {
   TURNS("io.coxswain.operator.multisite.TurnsIT$Door"),
   /// Sites that join with a wrong URL, a broken link or a distant version.
   JOINS("io.coxswain.operator.multisite.JoinChecksIT$Door"),
+  /// The operator of one cluster in a pair of a primary and a standby.
+  PAIR("io.coxswain.operator.standby.PairRules"),
   /// One life of a StoreCluster, in which the operator is cut short at one of its writes.
   CRASH("io.coxswain.operator.model.CrashingOperator");
 
   private static final Set<World> OF_THE_OPERATOR =
-      EnumSet.of(OPERATOR, OVERLAP, SITES, TURNS, JOINS, CRASH);
+      EnumSet.of(OPERATOR, OVERLAP, SITES, TURNS, JOINS, PAIR, CRASH);
 
   final String door;
 

@@ -158,7 +158,7 @@ final class SimulatedBootstrap {
                   tap.applied(group, outcomes);
                 },
                 WorkObserver.NONE,
-                () -> {},
+                begun::countStreamEnding,
                 ends::removed));
     begun.inbox.startServing(core);
     if (host.hasLostItsDisk()) {

@@ -42,6 +42,7 @@ public final class SimulatedLife {
   private MemberCore.@Nullable Running core;
   private @Nullable RoleKind role;
   private long leader;
+  private long streamEndings;
 
   /// @param onChange hears of each change of role or leader
   SimulatedLife(
@@ -78,6 +79,15 @@ public final class SimulatedLife {
 
   public Optional<MemberCore.Running> core() {
     return Optional.ofNullable(core);
+  }
+
+  void countStreamEnding() {
+    streamEndings++;
+  }
+
+  /// How often the member has ended the client streams that require a leader.
+  public long streamEndings() {
+    return streamEndings;
   }
 
   private long electionNanos() {
