@@ -80,7 +80,9 @@ public final class PairMonitor {
       pair.local().publish(report().getSite());
     } catch (IOException failed) {
       // The check reports members that are down, and those of release 0.3 accept no report.
-      LOG.atDebug().setCause(failed).log("cannot publish this site's report");
+      LOG.atDebug()
+          .addKeyValue("reason", Failures.describe(failed))
+          .log("cannot publish this site's report");
     }
   }
 
