@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// The result of the top command: traffic by prefix and by client, summed over all members, and the
-/// largest prefixes and keys. Each ranking has the largest entry first.
+/// The result of the `top` command: traffic by prefix and by client, summed over all members, and
+/// the largest prefixes and keys. Each ranking has the largest entry first.
 ///
 /// @param missing members that are not counted, and why
 public record UsageReport(

@@ -18,7 +18,7 @@ import java.util.Set;
 ///
 /// Kubernetes sees only this site's pods. The PDB therefore allows an eviction only while this site
 /// holds the turn, a lock that lets one site at a time stop a voter. With `spec.site.evictions:
-/// WhileHealthy`, it also allows one while no site holds the turn.
+/// WhileHealthy`, it can also allow one while no site holds the turn.
 public final class SiteBudget {
   private SiteBudget() {}
 

@@ -42,9 +42,9 @@ final class Freshness {
     return decision instanceof Decision.Converged && isReady(status) ? idleTtl : WAITING_TTL;
   }
 
-  /// Whether the cluster's objects are unlikely to change without a watch event. The watches can
-  /// miss Events that explain a missing pod, PVC updates, and the deletion of a NetworkPolicy,
-  /// which must be recreated promptly.
+  /// Whether the cluster's objects are unlikely to change without a watch event. No watch reports
+  /// Events that explain a missing pod, PVC updates, or the deletion of a NetworkPolicy, which must
+  /// be recreated promptly.
   private static boolean isSettled(ClusterView view) {
     return !view.spec().wantedNetworkPolicy().wanted()
         && areAuxiliaryPodsSettled(view)

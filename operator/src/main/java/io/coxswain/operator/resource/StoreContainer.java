@@ -34,9 +34,10 @@ final class StoreContainer {
   private static final String READY = "/readyz";
 
   /// The timeout of the readiness probe, which performs a read. During an election the read waits
-  /// for the new leader, and fails after 5 s plus two election timeouts. With short election
-  /// timeouts, that is within this timeout. A pod becomes unready only after [#READY_FAILURES]
-  /// consecutive failures, so one slow election does not empty the client Service.
+  /// for the new leader. If none is elected, it fails after 5 s plus two election timeouts. With
+  /// short election timeouts, that is within this timeout. A pod becomes unready only after
+  /// [#READY_FAILURES] consecutive failures, so one slow election does not empty the client
+  /// Service.
   ///
   /// This timeout does not follow the tuned election timeout, because a template change restarts
   /// the pods. A fixed value is enough: if a read outlasts one probe, the next probe uses its

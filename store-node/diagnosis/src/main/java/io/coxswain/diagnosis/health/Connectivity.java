@@ -91,9 +91,9 @@ public record Connectivity(
 
   /// Whether there is a leader that reaches a quorum and commits entries.
   ///
-  /// Only links in state `UP` count. When a leader fails, its links become `LATE` before they count
-  /// as broken. Each follower therefore sees that the whole cluster has lost the leader before it
-  /// could blame its own link.
+  /// Only links in state `UP` count towards the quorum. When a leader fails, its links become
+  /// `LATE` before they count as broken. Each follower therefore sees that the whole cluster has
+  /// lost the leader before it could blame its own link.
   ///
   /// A leader of an older release sends no report. It counts as working while this member's link to
   /// it is up.

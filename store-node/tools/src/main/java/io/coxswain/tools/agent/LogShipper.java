@@ -104,7 +104,7 @@ final class LogShipper {
     return uploadedIndex;
   }
 
-  /// Returns the highest Raft index up to which no entry is waiting for upload.
+  /// Returns the Raft index up to which all entries that were read are in the archive.
   synchronized long storedIndex() {
     return waiting.isEmpty() ? lastIndex : waiting.getFirst().first - 1;
   }

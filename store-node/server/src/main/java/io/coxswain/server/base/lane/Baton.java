@@ -69,8 +69,8 @@ final class Baton {
     return transition(Holder.NOBODY, Holder.PROMISED);
   }
 
-  /// Lets the producer thread that called [#tryReserve()] run the lane. Returns false if another
-  /// thread has taken over the reservation.
+  /// Takes the reservation that any thread made with [#tryReserve()], so that the calling producer
+  /// thread can run the lane. Returns false if there is none, as when another thread took it first.
   boolean claimReserved() {
     return transition(Holder.PROMISED, Holder.GUEST);
   }

@@ -55,7 +55,7 @@ public interface PeerHandler {
   boolean isRemoved(long memberId);
 
   /// Whether a call from `memberId` proves that this member has lost its data. That is the case if
-  /// this member knows only a single-member cluster, but the caller belongs to the same cluster. If
-  /// so, this member exits.
+  /// this member knows only a single-member cluster, but the caller belongs to the same cluster:
+  /// only this member can have added the caller. If the data is lost, this member exits.
   boolean revealsDataLoss(long memberId);
 }

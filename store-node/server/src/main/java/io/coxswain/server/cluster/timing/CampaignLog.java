@@ -33,7 +33,9 @@ public final class CampaignLog {
   /// The ID of the last known leader.
   private long leader;
 
+  /// The trigger to record if a campaign starts next.
   private Trigger nextTrigger = Trigger.RESTART;
+
   private @Nullable Trigger currentTrigger;
   private long beatTerm;
   private long beatNanos;

@@ -381,8 +381,7 @@ public final class ReplicatedState implements StateMachine {
   /// Returns the log position of the entry that is being applied.
   private LogPosition position(Group group) {
     Timing timing = working.timing().current();
-    // Omit the election timeout until it is replicated (epoch 0), because each member then takes it
-    // from its own flags.
+    // Omit the election timeout in epoch 0, in which each member takes it from its own flags.
     return LogPosition.newBuilder()
         .setIncarnation(working.features().incarnation())
         .setIndex(group.index())
