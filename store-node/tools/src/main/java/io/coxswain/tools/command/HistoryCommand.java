@@ -2,13 +2,13 @@ package io.coxswain.tools.command;
 
 import static java.util.Objects.requireNonNull;
 
+import io.coxswain.api.text.KeyText;
 import io.coxswain.server.base.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.LogScan;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.keys.HistoryPrinter;
 import io.coxswain.tools.keys.KeyHistory;
-import io.coxswain.tools.keys.KeyText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.api.mvcc.Event;
-import io.coxswain.tools.keys.KeyText;
+import io.coxswain.api.text.KeyText;
 import io.coxswain.tools.standby.GrpcCluster;
 import io.coxswain.tools.standby.LostWrites;
 import java.io.IOException;

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.text.KeyText;
 import io.coxswain.server.base.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
 import io.coxswain.tools.archive.Scratch;
-import io.coxswain.tools.keys.KeyText;
 import io.coxswain.tools.keys.LiveCluster;
 import io.coxswain.tools.keys.PrefixRestore;
 import java.io.IOException;

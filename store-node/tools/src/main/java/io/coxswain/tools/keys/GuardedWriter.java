@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.text.KeyText;
 import io.coxswain.client.Failures;
 import io.coxswain.server.base.keys.KeyRange;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.coxswain.tools.keys;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.text.KeyText;
 import io.coxswain.server.cluster.backup.Replica;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.text.KeyText;
 import io.coxswain.client.Failures;
 import io.coxswain.server.base.keys.KeyRange;
 import io.coxswain.server.cluster.backup.Replica;

@@ -8,7 +8,7 @@
 /// - Nothing is written unless [SpaceCheck] finds room for all changes.
 /// - Every write compares the key's revision with the one that was read.
 /// - Memory holds one page of each side and one transaction. The plan is on disk.
-/// - Keys, values and user names reach a terminal only through [KeyText].
+/// - Keys, values and user names reach a terminal only through `KeyText`.
 ///
 /// Start reading at [PrefixRestore].
 @NullMarked

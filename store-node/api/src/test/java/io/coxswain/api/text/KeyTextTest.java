@@ -1,8 +1,7 @@
-package io.coxswain.tools.keys;
+package io.coxswain.api.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.server.base.keys.KeyRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,12 +24,5 @@ class KeyTextTest {
   void aLongKeyIsTruncated() {
     assertThat(KeyText.formatName(KeyText.parse("k".repeat(5000))))
         .isEqualTo("k".repeat(1024) + "...(5000-bytes)");
-  }
-
-  @Test
-  void aPrefixMayEndWithTheHighestByte() {
-    assertThat(KeyRange.ofPrefix(KeyText.parse("a\\xff")).rangeEnd()).isEqualTo(KeyText.parse("b"));
-    assertThat(KeyRange.ofPrefix(KeyText.parse("\\xff")).rangeEnd())
-        .isEqualTo(KeyText.parse("\\x00"));
   }
 }

@@ -1,10 +1,9 @@
-package io.coxswain.tools.keys;
+package io.coxswain.api.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.coxswain.api.text.SafeText;
 import java.nio.charset.Charset;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
