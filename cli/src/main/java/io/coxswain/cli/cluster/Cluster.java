@@ -12,6 +12,9 @@ public sealed interface Cluster extends AutoCloseable permits KubernetesCluster,
   /// The members' current addresses, ordered by member name.
   List<Members.Address> addresses();
 
+  /// The addresses that are known without querying a member: the given endpoints, or the pods.
+  List<Members.Address> entryAddresses();
+
   Members members();
 
   /// The expiry times of the certificates that the CLI can read, keyed by their location. The

@@ -96,6 +96,11 @@ public final class EndpointCluster implements Cluster {
         .toList();
   }
 
+  @Override
+  public List<Address> entryAddresses() {
+    return given;
+  }
+
   private static Optional<URI> advertisedUrl(Member member) {
     return member.getClientURLsList().stream().flatMap(url -> parse(url).stream()).findFirst();
   }

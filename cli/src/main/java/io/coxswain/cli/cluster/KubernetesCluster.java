@@ -117,6 +117,16 @@ public final class KubernetesCluster implements Cluster {
     return pods().stream().map(this::address).toList();
   }
 
+  @Override
+  public List<Address> entryAddresses() {
+    List<Address> addresses = addresses();
+    if (addresses.isEmpty()) {
+      // Fails with the names of the existing StoreClusters if the name is misspelled.
+      fetchStoreCluster();
+    }
+    return addresses;
+  }
+
   private Address address(Pod pod) {
     String name = pod.getMetadata().getName();
     Optional<String> trouble = Pods.whyNotRunning(pod);

@@ -12,6 +12,7 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -105,6 +106,12 @@ public final class Members implements AutoCloseable {
       Optional.ofNullable(connections.remove(url)).ifPresent(Connection::close);
       return Reply.failed(address.member(), Explanations.of(failed));
     }
+  }
+
+  /// Opens a channel outside the pool to each IP address of a member. The caller closes them.
+  public List<ManagedChannel> openChannels(Address address) throws IOException {
+    URI url = address.url().orElseThrow(() -> new IOException(address.unavailableReason()));
+    return new Endpoints(List.of(url), credentials, serverName).connect();
   }
 
   private Connection connect(URI url) {

@@ -43,7 +43,7 @@ final class ConnectCommand extends Subcommand {
       index = "1..*",
       paramLabel = "COMMAND",
       description =
-          "The command to run, after --. Example: -- etcdctl get --prefix app/. Default: your"
+          "The command to run, after --. Example: -- etcdctl member list. Default: your"
               + " shell.")
   List<String> command = new ArrayList<>();
 

@@ -50,12 +50,7 @@ final class HistoryCommand extends Subcommand {
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
       description = "Output format: text, or json for one object per line. Default: text.")
-  Format format = Format.TEXT;
-
-  enum Format {
-    TEXT,
-    JSON
-  }
+  LineFormat format = LineFormat.TEXT;
 
   @Override
   public Integer call() throws InterruptedException {

@@ -91,12 +91,20 @@ final class TargetOptions {
     if (endpoints != null && name != null) {
       throw new UserError("specify a StoreCluster (%s) or --endpoints, not both.", name);
     }
-    boolean kubernetes = name != null || namespace != null || context != null || kubeconfig != null;
-    Optional<String> urls =
-        flagOrVariable(endpoints, "ENDPOINTS", kubernetes ? Map.of() : environment);
+    Optional<String> urls = name == null ? endpointUrls() : Optional.empty();
     return urls.isPresent()
         ? new EndpointCluster(List.of(urls.get().split(",", -1)), credentials(environment))
         : openKubernetes(name, "");
+  }
+
+  /// Whether the flags or variables select members by their endpoints instead of a StoreCluster.
+  boolean usesEndpoints() {
+    return endpointUrls().isPresent();
+  }
+
+  private Optional<String> endpointUrls() {
+    boolean kubernetes = namespace != null || context != null || kubeconfig != null;
+    return flagOrVariable(endpoints, "ENDPOINTS", kubernetes ? Map.of() : environment);
   }
 
   /// @param nonKubernetesHint the advice to print if the user passed `--endpoints`

@@ -3,7 +3,7 @@
 /// Each command is one class; `docs/cli.md` describes them for users.
 ///
 /// - A command changes a StoreCluster by creating a StoreTask or StoreBackup, so the operator's
-///   safety checks apply. `restore --prefix` changes only keys, and does so as a client.
+///   safety checks apply. `put`, `del` and `restore --prefix` change only keys, as a client.
 /// - A destructive command states what will be lost and asks for confirmation.
 /// - A failure prints one message, without a stack trace, and exits with code 1.
 ///

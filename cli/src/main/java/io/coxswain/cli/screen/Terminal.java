@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param keyboard the input for prompts, or null if the session is not interactive
 public record Terminal(
-    PrintWriter out, PrintWriter err, @Nullable BufferedReader keyboard, Style style) {
+    PrintWriter out,
+    PrintWriter err,
+    @Nullable BufferedReader keyboard,
+    Style style,
+    ByteStreams bytes) {
   private static final int COLUMNS_MIN = 60;
   private static final int COLUMNS_MAX = 140;
   static final int MESSAGE_CHARS_MAX = 8192;
@@ -30,6 +34,12 @@ public record Terminal(
     TEXT,
     JSON,
     YAML
+  }
+
+  /// A terminal for commands that print only text.
+  public Terminal(
+      PrintWriter out, PrintWriter err, @Nullable BufferedReader keyboard, Style style) {
+    this(out, err, keyboard, style, ByteStreams.none());
   }
 
   /// Returns the terminal of this process.
@@ -49,7 +59,8 @@ public record Terminal(
         new Style(
             colour,
             UTF_8.name().equals(System.getProperty("native.encoding")),
-            columns == 0 ? Style.COLUMNS : Math.clamp(columns, COLUMNS_MIN, COLUMNS_MAX)));
+            columns == 0 ? Style.COLUMNS : Math.clamp(columns, COLUMNS_MIN, COLUMNS_MAX)),
+        ByteStreams.ofProcess(interactive));
   }
 
   /// @param screen the same report as text

@@ -81,6 +81,14 @@ class CoxswainTest {
           limits --endpoints $CLOSED --set a --max-keys -1 | 0 for no limit
           limits --endpoints $CLOSED --set a --max-bytes 200m | such as 200Mi
           limits --endpoints $CLOSED --set a --max-bytes 2GB | such as 200Mi
+          get greeting                                     | name and then KEY
+          get config greeting --endpoints $CLOSED          | specify only KEY
+          get k --endpoints $CLOSED                        | Connection refused
+          get k --endpoints $CLOSED --raw --prefix         | one value
+          watch k --endpoints $CLOSED --revision -1        | negative
+          watch k --endpoints $CLOSED                      | Connection refused
+          put k --endpoints $CLOSED                        | the value is missing
+          put k \ufffd --endpoints $CLOSED                 | Pass it on stdin
           replace config                                   | MEMBER
           replace config config-1 --endpoints $CLOSED      | etcdctl member remove
           backup --endpoints $CLOSED                       | --to FILE

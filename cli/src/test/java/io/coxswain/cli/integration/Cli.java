@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.coxswain.cli.command.Coxswain;
+import io.coxswain.cli.screen.ByteStreams;
 import io.coxswain.cli.screen.Style;
 import io.coxswain.cli.screen.Terminal;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
@@ -63,15 +66,26 @@ record Cli(
   }
 
   Result run(String... arguments) {
+    return runWithInput(new byte[0], arguments);
+  }
+
+  Result runWithInput(byte[] stdin, String... arguments) {
+    ByteArrayOutputStream outBytes = new ByteArrayOutputStream();
+    ByteStreams bytes = new ByteStreams(new ByteArrayInputStream(stdin), outBytes, typed != null);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    int exitCode = run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
-    return new Result(exitCode, out.toString(), err.toString());
+    int exitCode = run(new PrintWriter(out, true), new PrintWriter(err, true), bytes, arguments);
+    return new Result(exitCode, out + outBytes.toString(UTF_8), err.toString());
   }
 
   int run(PrintWriter out, PrintWriter err, String... arguments) {
+    return run(out, err, ByteStreams.none(), arguments);
+  }
+
+  int run(PrintWriter out, PrintWriter err, ByteStreams bytes, String... arguments) {
     BufferedReader keyboard = typed == null ? null : new BufferedReader(new StringReader(typed));
-    return Coxswain.commandLine(program, new Terminal(out, err, keyboard, UNWRAPPED), environment)
+    return Coxswain.commandLine(
+            program, new Terminal(out, err, keyboard, UNWRAPPED, bytes), environment)
         .execute(Stream.concat(flags.stream(), Stream.of(arguments)).toArray(String[]::new));
   }
 

@@ -25,7 +25,7 @@ public final class Failures {
   }
 
   /// Whether another member, a new login or a later attempt may succeed.
-  static boolean isTransient(Throwable failed) {
+  public static boolean isTransient(Throwable failed) {
     return switch (Status.fromThrowable(failed).getCode()) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, UNAUTHENTICATED -> true;
       default -> hasWireError(failed, WireError.TOO_MANY_REQUESTS);
