@@ -9,30 +9,27 @@ first_light() {
   leader=$(leader_pod)
   forward_to "$(other_pod "$leader")"
   step "writing and reading a key"
-  if [ -x "$bin/etcdctl" ]; then greet_with_etcdctl; else greet_with_curl; fi
+  write_and_read_key
   say "$ kubectl get stc"
   kubectl --namespace default get stc >&2
   delete_leader_while_writing "$leader"
-  say "$ kubectl coxswain status $cluster"
-  KUBECONFIG=$kubeconfig PATH=$plugin_bin:$PATH "$bin/kubectl" coxswain status "$cluster" --namespace default >&2
+  show_plugin status "$cluster" >&2
 }
 
-etcdctl() { env -u ETCDCTL_ENDPOINTS "$bin/etcdctl" --endpoints "$endpoint" --command-timeout=5s "$@"; }
-
-greet_with_etcdctl() {
-  etcdctl put greeting ahoy >/dev/null || die "etcdctl could not write" "See etcdctl's error above."
-  [ "$(etcdctl get greeting --print-value-only)" = ahoy ] || die "etcdctl read a different value than it wrote"
-  say "$ etcdctl put greeting ahoy; etcdctl get greeting"
-  etcdctl get greeting >&2
+show_plugin() { # ARGUMENT...: prints a command of the kubectl plugin, and runs it
+  say "$ kubectl coxswain $*"
+  KUBECONFIG=$kubeconfig PATH=$plugin_bin:$PATH "$bin/kubectl" coxswain "$@" --namespace default
 }
 
-greet_with_curl() {
-  put_key greeting ahoy || die "curl could not write" "See curl's error above."
-  [ "$(get_values greeting greetinh)" = ahoy ] || die "curl read a different value than it wrote"
-  say "wrote and read greeting=ahoy with curl, through etcd's JSON API; etcdctl works too, but is not on the PATH"
+write_and_read_key() {
+  local value
+  show_plugin put "$cluster" greeting ahoy >&2 || die "the key could not be written" "See the error above."
+  value=$(show_plugin get "$cluster" greeting) || die "the key could not be read" "See the error above."
+  say "$value"
+  [ "$value" = ahoy ] || die "the value that was read differs from the one that was written"
 }
 
-# etcd's JSON API, so that an existing cluster needs no etcdctl.
+# The writer uses etcd's JSON API, because starting a JVM for each write would hide the length of the failover.
 call_kv() { # METHOD KEY FIELD VALUE
   curl --silent --show-error --fail --noproxy '*' --max-time 5 "$endpoint/v3/kv/$1" \
     --data "{\"key\": \"$(printf %s "$2" | base64)\", \"$3\": \"$(printf %s "$4" | base64)\"}"

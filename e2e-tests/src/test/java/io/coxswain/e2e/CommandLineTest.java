@@ -52,6 +52,9 @@ class CommandLineTest {
           .contains("127.0.0.1:23801", "127.0.0.1:23802", "127.0.0.1:23803");
       assertThat(coxswain("move-leader", "--to", "two").ok()).contains("two is the leader");
       assertThat(coxswain("status").ok()).containsPattern("two +leader").contains("three");
+      coxswain("put", "app/greeting", "ahoy").ok();
+      assertThat(coxswain("get", "app/greeting").ok()).contains("ahoy");
+      assertThat(coxswain("ls").ok()).contains("1  app/");
       topNamesWhatIsBusyAndLarge();
 
       String snapshot = directory.resolve("snapshot.db").toString();

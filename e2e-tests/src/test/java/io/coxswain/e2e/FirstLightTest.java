@@ -27,6 +27,12 @@ class FirstLightTest {
           .contains("light-2");
       assertThat(store.etcdctl("endpoint", "health").ok()).contains("is healthy");
 
+      TestBed.type("printf world | kubectl coxswain put light app/hello");
+      assertThat(TestBed.type("kubectl coxswain get light app/hello")).contains("world");
+      assertThat(TestBed.type("kubectl coxswain ls light")).contains("1  app/", "1  greeting");
+      assertThat(TestBed.type("kubectl coxswain del light app/ --prefix --yes"))
+          .contains("deleted 1 key");
+
       aDeletedPodComesBackUnderItsVolume(store);
     }
   }
