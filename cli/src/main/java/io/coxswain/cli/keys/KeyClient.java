@@ -74,7 +74,7 @@ public final class KeyClient implements AutoCloseable {
     return response;
   }
 
-  /// Sends a write exactly once, because a write that failed may still take effect.
+  /// Sends a write without retries, because a write that failed may still take effect.
   public <Q, R> R write(MethodDescriptor<Q, R> method, Q request) {
     if (selected != null) {
       // The login or the connection may have expired during a confirmation prompt.
@@ -212,6 +212,7 @@ public final class KeyClient implements AutoCloseable {
       case NOT_CAPABLE ->
           "the cluster is a standby, is fenced or is importing. Write to the primary, or read with"
               + " --serializable.";
+      case NO_LEADER -> "the member has no leader, or its cluster is fenced";
       case COMPACTED ->
           "the revision of this read has been compacted. Read again at a later revision.";
       case null, default -> Explanations.of(failed).replaceFirst("^[A-Z_]+: ", "");
