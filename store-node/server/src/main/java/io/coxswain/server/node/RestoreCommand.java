@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ public final class RestoreCommand {
   ///
   /// @throws StoreFault if the restore fails
   public static String run(RestoreConfig config) {
+    requireNotDirectory(config);
     Path root = Path.of(config.member().dataDir()).toAbsolutePath();
     boolean staged = !config.stage().isEmpty();
     Path dataDir = staged ? root.resolve(DataLayout.STAGED, config.stage()) : root;
@@ -60,6 +62,25 @@ public final class RestoreCommand {
               .formatted(dataDir, FileFailures.describe(failed)),
           "Check file permissions and free disk space, then run the command again.");
     }
+  }
+
+  private static void requireNotDirectory(RestoreConfig config) {
+    Path given = Path.of(config.file());
+    if (!given.toFile().isDirectory()) {
+      return;
+    }
+    String remedy =
+        Stream.of(DataLayout.ETCD_DATABASE, "snap/db", "db")
+            .map(given::resolve)
+            .filter(database -> database.toFile().isFile())
+            .findFirst()
+            .map(database ->
+                "To keep every write, start a member in etcd's data directory. To restore only its database, use --from %s --skip-hash-check."
+                    .formatted(database))
+            .orElse(
+                "Name a snapshot file. For a member's data directory use coxswain-store rebuild,"
+                    + " and for a directory of backups use coxswain-store backup restore.");
+    throw restoreFault(config, "it is a directory", remedy);
   }
 
   /// Returns a check that throws when a staged restore leaves the existing member too little disk

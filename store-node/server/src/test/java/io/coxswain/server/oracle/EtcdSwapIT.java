@@ -174,6 +174,10 @@ class EtcdSwapIT {
       assertThat(member.awaitExit()).isOne();
       assertThat(member.logTail()).contains("restore --skip-hash-check");
 
+      assertThat(member.restore(member.data())).isOne();
+      assertThat(member.logTail())
+          .contains("it is a directory", databaseOf(member) + " --skip-hash");
+
       member.wipe();
       assertThat(member.restore(database, "--skip-hash-check")).as(member.logTail()).isZero();
       startCoxswain(member);
