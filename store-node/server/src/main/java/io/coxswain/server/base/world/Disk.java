@@ -104,6 +104,11 @@ public interface Disk {
     /// Length in bytes.
     long size() throws IOException;
 
+    /// Whether another process may write to the file while it is read.
+    default boolean hasOtherWriter() {
+      return false;
+    }
+
     @Override
     void close() throws IOException;
   }

@@ -16,6 +16,10 @@ import java.util.stream.Stream;
 
 /// Reads the top-level buckets of a bbolt file, each at most once. It keeps one page per tree level
 /// in memory.
+///
+/// If the file [has another writer][Disk.File#hasOtherWriter], a commit may reuse pages, so the
+/// reader continues behind its last key in the new tree. Each entry is then intact, but the entries
+/// can come from different transactions.
 public final class BoltReader {
   private static final int PAGE_BYTES_MIN = 1 << 10;
   private static final int PAGE_BYTES_MAX = 1 << 20;
@@ -27,7 +31,8 @@ public final class BoltReader {
   private static final int DEPTH_MAX = 32;
 
   private final Disk.File file;
-  private final MetaPage meta;
+  private final Set<String> wanted;
+  private MetaPage meta;
   private final BitSet seen = new BitSet();
   private final Map<String, Node> buckets = new HashMap<>();
 
@@ -40,12 +45,35 @@ public final class BoltReader {
   /// A part of the file, with its offset.
   private record Node(ByteBuffer bytes, long offset) {}
 
+  /// Another process has committed a transaction, so the page that was just read may be invalid.
+  private static final class TreeChanged extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
+
   /// @param wanted the names of the buckets that may be read later
   /// @throws MalformedFile if the file has no valid meta page, or is shorter than the meta page
   ///     declares
   public BoltReader(Disk.File file, Set<String> wanted) throws IOException {
     this.file = file;
+    this.wanted = Set.copyOf(wanted);
     this.meta = findMeta();
+    findBuckets();
+  }
+
+  private void findBuckets() throws IOException {
+    while (true) {
+      try {
+        readRoot();
+        return;
+      } catch (TreeChanged _) {
+        // Read the root of the new tree.
+      }
+    }
+  }
+
+  private void readRoot() throws IOException {
+    seen.clear();
+    buckets.clear();
     if (meta.pages() > Math.min(Integer.MAX_VALUE, file.size() / meta.pageBytes())) {
       throw new MalformedFile(
           file.size(), "it is truncated: its header declares %d bytes".formatted(meta.fileBytes()));
@@ -59,7 +87,7 @@ public final class BoltReader {
             buckets.put(name, new Node(header, offset + entry.key().size()));
           }
         };
-    new Walk(Page.FLAG_BUCKET, list).visit(readPage(meta.root(), 0), 0);
+    new Walk(Page.FLAG_BUCKET, list, ByteString.EMPTY).visit(readPage(meta.root(), 0), 0);
   }
 
   /// Whether the file contains a bucket. The name must have been passed to the constructor.
@@ -72,6 +100,19 @@ public final class BoltReader {
   ///
   /// @throws MalformedFile at the first invalid page
   public void visit(String name, Visitor visitor) throws IOException {
+    Walk walk = new Walk(0, visitor, ByteString.EMPTY);
+    while (true) {
+      try {
+        walkBucket(name, walk);
+        return;
+      } catch (TreeChanged _) {
+        findBuckets();
+        walk = new Walk(0, visitor, walk.last);
+      }
+    }
+  }
+
+  private void walkBucket(String name, Walk walk) throws IOException {
     Node bucket = buckets.get(name);
     if (bucket == null) {
       return;
@@ -85,7 +126,7 @@ public final class BoltReader {
             : new Node(
                 bucket.bytes.slice(Page.BUCKET_BYTES, inline).order(ByteOrder.LITTLE_ENDIAN),
                 bucket.offset + Page.BUCKET_BYTES);
-    new Walk(0, visitor).visit(top, 0);
+    walk.visit(top, 0);
   }
 
   /// Returns the newest valid meta page. It tries every page size, because the offset of page 1 is
@@ -122,7 +163,7 @@ public final class BoltReader {
         referrer,
         "a page reference points outside the file");
     long offset = number * meta.pageBytes();
-    ByteBuffer first = read(file, offset, meta.pageBytes());
+    ByteBuffer first = readFromTree(offset, meta.pageBytes());
     require(first.getLong(0) == number, offset, "a page has the wrong page ID");
     long pages = 1 + Integer.toUnsignedLong(first.getInt(12));
     long bytes = pages * meta.pageBytes();
@@ -135,7 +176,17 @@ public final class BoltReader {
       require(!seen.get(each), offset, "a page is referenced twice");
       seen.set(each);
     }
-    return new Node(pages == 1 ? first : read(file, offset, (int) bytes), offset);
+    return new Node(pages == 1 ? first : readFromTree(offset, (int) bytes), offset);
+  }
+
+  private ByteBuffer readFromTree(long offset, int bytes) throws IOException {
+    ByteBuffer content = read(file, offset, bytes);
+    MetaPage newest = file.hasOtherWriter() ? findMeta() : meta;
+    if (newest.transaction() != meta.transaction()) {
+      meta = newest;
+      throw new TreeChanged();
+    }
+    return content;
   }
 
   /// Reads exactly `bytes` bytes into a little-endian buffer.
@@ -160,10 +211,14 @@ public final class BoltReader {
   private final class Walk {
     private final int flags;
     private final Visitor visitor;
-    private ByteString last = ByteString.EMPTY;
+    private final ByteString resumeAfter;
+    private ByteString last;
 
     /// @param flags the flags that every leaf element must have
-    Walk(int flags, Visitor visitor) {
+    /// @param resumeAfter the last key of an interrupted walk, or empty
+    Walk(int flags, Visitor visitor, ByteString resumeAfter) {
+      this.resumeAfter = resumeAfter;
+      this.last = resumeAfter;
       this.flags = flags;
       this.visitor = visitor;
     }
@@ -182,11 +237,27 @@ public final class BoltReader {
           end <= node.bytes.limit(), node.offset, "a page declares more elements than fit in it");
       for (int element = Page.HEADER_BYTES; element < end; element += Page.ELEMENT_BYTES) {
         if (type == Page.TYPE_BRANCH) {
-          visit(readPage(node.bytes.getLong(element + 8), node.offset + element), depth + 1);
+          int next = element + Page.ELEMENT_BYTES;
+          if (resumeAfter.isEmpty() || next == end || !wasVisited(firstKeyOfChild(node, next))) {
+            visit(readPage(node.bytes.getLong(element + 8), node.offset + element), depth + 1);
+          }
         } else {
           visitEntry(node, element);
         }
       }
+    }
+
+    private boolean wasVisited(ByteString key) {
+      return !resumeAfter.isEmpty()
+          && ByteString.unsignedLexicographicalComparator().compare(key, resumeAfter) <= 0;
+    }
+
+    private static ByteString firstKeyOfChild(Node branch, int element) throws MalformedFile {
+      long keyAt = element + Integer.toUnsignedLong(branch.bytes.getInt(element));
+      long bytes = Integer.toUnsignedLong(branch.bytes.getInt(element + 4));
+      require(
+          keyAt + bytes <= branch.bytes.limit(), branch.offset, "a key extends beyond its page");
+      return ByteString.copyFrom(branch.bytes.slice((int) keyAt, (int) bytes));
     }
 
     private void visitEntry(Node leaf, int element) throws IOException {
@@ -200,6 +271,9 @@ public final class BoltReader {
           "its buckets are not nested as in an etcd database");
       require(end <= leaf.bytes.limit(), offset, "an entry extends beyond its page");
       ByteString key = ByteString.copyFrom(leaf.bytes.slice((int) keyAt, (int) (valueAt - keyAt)));
+      if (wasVisited(key)) {
+        return;
+      }
       require(
           ByteString.unsignedLexicographicalComparator().compare(last, key) < 0,
           offset,
