@@ -6,6 +6,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettySslContextChannelCredentials;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,15 +34,22 @@ public final class ClientCredentials {
   private final String origin;
   private final Entries entries;
   private final @Nullable String serverName;
+  private final boolean verifiesServer;
 
   private interface Entries {
     Optional<String> read(String name) throws IOException;
   }
 
   private ClientCredentials(String origin, Entries entries, @Nullable String serverName) {
+    this(origin, entries, serverName, true);
+  }
+
+  private ClientCredentials(
+      String origin, Entries entries, @Nullable String serverName, boolean verifiesServer) {
     this.origin = origin;
     this.entries = entries;
     this.serverName = serverName;
+    this.verifiesServer = verifiesServer;
   }
 
   /// Credentials from the files in a directory, which are read again on every use.
@@ -64,6 +72,11 @@ public final class ClientCredentials {
       String serverName, String ca, String certificate, String key) {
     var pem = of(serverName, Map.of(CA_CERTIFICATE, ca, CERTIFICATE, certificate, KEY, key));
     return new ClientCredentials("the identity for " + serverName, pem.entries, serverName);
+  }
+
+  /// These credentials, but accepting any server certificate.
+  public ClientCredentials withoutServerVerification() {
+    return new ClientCredentials(origin, entries, serverName, false);
   }
 
   private static Optional<String> readFile(Path directory, String name) throws IOException {
@@ -100,6 +113,9 @@ public final class ClientCredentials {
 
   /// The trust manager for `ca.crt`, or empty to use the JDK's default CAs.
   private Optional<TrustManager> trustManager() throws IOException {
+    if (!verifiesServer) {
+      return Optional.of(InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]);
+    }
     Optional<String> text = read(CA_CERTIFICATE);
     return text.isEmpty()
         ? Optional.empty()

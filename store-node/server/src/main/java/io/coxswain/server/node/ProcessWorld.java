@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.config.TlsSettings;
 import io.coxswain.server.base.disk.ReservedDisk;
 import io.coxswain.server.base.disk.TimedLogDisk;
@@ -130,9 +131,11 @@ record ProcessWorld(
         whole, DiskSpaceMonitor.Margin.of(whole.capacityBytes()).reserveBytes(), randomness);
   }
 
-  /// The TLS contexts of the client ports, or empty if no certificate is configured.
-  Optional<TlsContexts> clientTls(TlsSettings settings) throws IOException {
-    return tls(TlsSide.CLIENTS, settings, plaintextClients);
+  /// The TLS contexts of the client ports, or empty if none of them uses TLS.
+  Optional<TlsContexts> clientTls(NodeConfig config) throws IOException {
+    return config.urls().hasClientTls()
+        ? tls(TlsSide.CLIENTS, config.tls().clients(), plaintextClients)
+        : Optional.empty();
   }
 
   /// The TLS contexts of incoming and outgoing peer connections, or empty if no certificate is

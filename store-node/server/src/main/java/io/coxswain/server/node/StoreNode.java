@@ -5,6 +5,7 @@ import io.coxswain.raft.Input;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.base.config.DiscoverySettings;
 import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.config.SrvSettings;
 import io.coxswain.server.base.lane.Lanes;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.base.lane.ThreadLanes;
@@ -14,6 +15,7 @@ import io.coxswain.server.base.platform.HostAddresses;
 import io.coxswain.server.base.platform.Jvm;
 import io.coxswain.server.base.platform.Resources;
 import io.coxswain.server.base.platform.SecretRandomness;
+import io.coxswain.server.base.platform.SrvRecords;
 import io.coxswain.server.base.platform.SystemFiles;
 import io.coxswain.server.base.version.FormatFile;
 import io.coxswain.server.base.world.Clock;
@@ -31,6 +33,7 @@ import io.coxswain.server.cluster.bootstrap.WalOwner;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.consensus.LeadershipRequests;
 import io.coxswain.server.cluster.discovery.Discovery;
+import io.coxswain.server.cluster.discovery.SrvDiscovery;
 import io.coxswain.server.cluster.monitor.InitialCorruptionCheck;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.PeerTransport;
@@ -219,9 +222,7 @@ public final class StoreNode {
     world.resources().onClose(loops);
     clients.set(clientServer(world, config, core, peers, network.admin(), loops));
     world.resources().onClose(() -> clients.get().close(Duration.ZERO));
-    clients
-        .get()
-        .openPorts(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
+    clients.get().openPorts(config.urls(), world.clientTls(config), world.scratch());
     return new StoreNode(world, loops, core, clients.get(), peers);
   }
 
@@ -229,6 +230,16 @@ public final class StoreNode {
   /// creates the state store last, so a member that has one needs no discovery.
   private static NodeConfig discoverIfNeeded(NodeConfig config, Disk disk)
       throws IOException, InterruptedException {
+    Optional<SrvSettings> srv = config.bootstrap().srv();
+    // A joining member needs the list until its log has entries, which can be after a restart.
+    boolean joins = config.bootstrap().state() == NodeConfig.Bootstrap.State.EXISTING;
+    if (srv.isPresent() && (joins || !new StateDirectory(disk).exists())) {
+      return config.withInitialCluster(
+          new SrvDiscovery(
+                  SrvRecords::lookUp,
+                  (one, other) -> URLS.areEquivalent(List.of(one), List.of(other)))
+              .findMembers(config, srv.get()));
+    }
     Optional<DiscoverySettings> discovery = config.bootstrap().discovery();
     return discovery.isEmpty() || new StateDirectory(disk).exists()
         ? config

@@ -72,6 +72,52 @@ class DiscoveryOracleIT {
     assertThat(service.pairs(REGISTRY, REGISTRY + "~")).isEqualTo(registered);
   }
 
+  @Test
+  void aSelfSignedServiceIsUsedOnlyIfVerificationIsSkipped() throws Exception {
+    MemberProcess service = member("service", FreePorts.url(), List.of());
+    String secure = FreePorts.url().replace("http:", "https:");
+    service.useProgram(List.of(RealEtcd.program().toString()));
+    service.start("--auto-tls", "--listen-client-urls=" + service.clientUrl() + "," + secure);
+    service.awaitLeader();
+    var _ = service.put(REGISTRY + "_config/size", "1");
+    MemberProcess a =
+        member(
+            "a",
+            FreePorts.url(),
+            List.of("--discovery-token=token", "--discovery-endpoints=" + secure));
+
+    a.start();
+    a.await("a to reject the service", () -> a.log().contains("waiting for discovery"));
+    a.kill();
+    assertThat(service.pairs(REGISTRY, REGISTRY + "~")).hasSize(1);
+
+    a.addFlag("--discovery-insecure-skip-tls-verify");
+    startTogether(a);
+    assertThat(a.log()).contains("lets any server pose");
+  }
+
+  @Test
+  void membersBootstrapFromSrvRecords() throws Exception {
+    List<Integer> ports = List.of(FreePorts.one(), FreePorts.one());
+    List<String> flags = List.of("--discovery-srv=example.test", "--discovery-srv-name=x");
+    MemberProcess a = member("a", FreePorts.url(ports.get(0)), flags);
+    MemberProcess b = member("b", FreePorts.url(ports.get(1)), flags);
+    MemberProcess unlisted = member("c", FreePorts.url(), flags);
+    try (SrvServer dns = new SrvServer("_etcd-server-x._tcp.example.test", ports)) {
+      all.forEach(member ->
+          member.setVariable("JDK_JAVA_OPTIONS", "-Djava.naming.provider.url=" + dns.url()));
+      startTogether(a, b);
+      unlisted.start();
+      assertThat(unlisted.awaitExit()).isOne();
+      assertThat(unlisted.log()).contains("but not this member's");
+    }
+
+    b.kill();
+    startTogether(b);
+    var _ = a.put("key", "value");
+    assertThat(b.pairs("a", "z")).containsOnlyKeys("key");
+  }
+
   private static void startTogether(MemberProcess... members)
       throws IOException, InterruptedException {
     for (MemberProcess member : members) {

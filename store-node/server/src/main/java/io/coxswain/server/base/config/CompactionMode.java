@@ -1,6 +1,7 @@
 package io.coxswain.server.base.config;
 
 import java.time.Duration;
+import java.util.List;
 
 /// Automatic compaction of old revisions: etcd's `--auto-compaction-mode` and `--auto-compaction-retention`.
 public sealed interface CompactionMode {
@@ -30,29 +31,36 @@ public sealed interface CompactionMode {
   record Revisions(long revisions) implements CompactionMode {}
 
   /// Parses both flags as etcd does: a plain number means hours in periodic mode, and `0` disables
-  /// compaction. A duration in revision mode is rejected, because etcd reads it as a number of
-  /// nanoseconds and then never compacts.
+  /// compaction. So does a duration in revision mode, which etcd reads as billions of revisions.
   ///
+  /// @param warnings receives a warning if the retention is not used as written
   /// @throws ConfigRefused if the retention is invalid
-  static CompactionMode parse(boolean periodic, String retention) {
+  static CompactionMode parse(boolean periodic, String retention, List<String> warnings) {
     boolean number = retention.matches("\\d{1,18}");
-    if (!periodic && !number) {
-      throw new ConfigRefused(
-          "%s must be a number of revisions in the mode \"revision\", was \"%s\"."
-              .formatted(Flag.AUTO_COMPACTION_RETENTION.option(), retention));
+    if (number && !periodic) {
+      long revisions = Long.parseLong(retention);
+      return revisions == 0 ? OFF : new Revisions(revisions);
     }
-    if (number && Long.parseLong(retention) == 0) {
+    Duration kept = parseDuration(number ? retention + "h" : retention);
+    if (kept.isZero()) {
       return OFF;
     }
-    return periodic
-        ? parsePeriodic(number ? retention + "h" : retention)
-        : new Revisions(Long.parseLong(retention));
+    if (!periodic || kept.isNegative()) {
+      warnings.add(
+          "--auto-compaction-retention=%s is not %s, so auto-compaction is off"
+              .formatted(retention, periodic ? "positive" : "a number of revisions"));
+      return OFF;
+    }
+    if (kept.compareTo(Periodic.RETENTION_MIN) < 0) {
+      warnings.add("--auto-compaction-retention is raised to its minimum of 10ms");
+      return new Periodic(Periodic.RETENTION_MIN);
+    }
+    return new Periodic(kept);
   }
 
-  private static CompactionMode parsePeriodic(String retention) {
+  private static Duration parseDuration(String retention) {
     try {
-      Duration kept = GoDuration.parse(retention);
-      return kept.isZero() ? OFF : new Periodic(kept);
+      return GoDuration.parse(retention);
     } catch (IllegalArgumentException notADuration) {
       throw new ConfigRefused(
           "%s must be hours or a duration such as 5m or 1h30m, was \"%s\"."

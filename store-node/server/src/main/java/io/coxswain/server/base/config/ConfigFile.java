@@ -48,9 +48,8 @@ final class ConfigFile {
   private static void addSetting(
       String key, YamlValue value, String displayName, Settings.Collector into) {
     if (key.equals(Flag.CONFIG_FILE.key())) {
-      throw new ConfigRefused(displayName + " cannot name another configuration file.");
-    }
-    if (!Settings.Collector.isKnown(key)) {
+      into.warn(displayName + " is ignored: a configuration file cannot include another");
+    } else if (!Settings.Collector.isKnown(key)) {
       into.warn(Settings.Collector.unknownFlagMessage(key, displayName) + " It is ignored.");
     } else if (hasValue(value)) {
       into.put(key, toFlagValue(key, value, displayName), displayName);
@@ -109,11 +108,16 @@ final class ConfigFile {
     if (!(value instanceof Scalar scalar)) {
       return value.text();
     }
+    if (key.equals(Flag.SELF_SIGNED_CERT_VALIDITY.key()) && scalar.text().equals("0")) {
+      // etcd rejects this value only on the command line.
+      return Flag.SELF_SIGNED_CERT_VALIDITY.defaultValue();
+    }
     if (CommandLine.isBoolean(key)) {
       return scalar.booleanText();
     }
     return scalar.plain()
         ? Flag.byKey(key)
+            .or(() -> ExperimentalFlags.successorFlag(key))
             .map(flag -> normalizeNumber(flag.kind(), scalar.text()))
             .orElse(scalar.text())
         : scalar.text();

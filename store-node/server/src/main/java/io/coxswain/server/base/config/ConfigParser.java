@@ -2,6 +2,7 @@ package io.coxswain.server.base.config;
 
 import static io.coxswain.server.base.config.Flag.*;
 
+import com.google.common.primitives.Longs;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,10 @@ final class ConfigParser {
   private static final int BCRYPT_COST_MIN = 4;
   private static final int BCRYPT_COST_MAX = 31;
 
+  private static final int REQUEST_BYTES_MAX = 1 << 30;
+  private static final int TXN_OPS_MAX = 1 << 24;
+  private static final long ENTRY_COUNT_MAX = 1L << 60;
+
   private final Settings settings;
   private final Machine machine;
   private final List<String> warnings;
@@ -41,21 +46,17 @@ final class ConfigParser {
   NodeConfig toConfig() {
     String name = settings.get(NAME);
     String dataDir = settings.has(DATA_DIR) ? settings.get(DATA_DIR) : name + ".etcd";
+    var _ = parsePath(DATA_DIR, dataDir);
     InitialCluster listed = InitialCluster.read(settings.get(INITIAL_CLUSTER));
     NodeConfig.Urls urls =
         new OwnUrls(settings, machine).read(listed.peerUrlsByName().getOrDefault(name, List.of()));
-    // Without --initial-cluster, form a single-member cluster with the advertised peer URLs.
-    InitialCluster cluster =
-        settings.has(INITIAL_CLUSTER)
-            ? listed
-            : InitialCluster.singleMember(name, urls.advertisePeer());
     return new NodeConfig(
         name,
         dataDir,
         walDir(dataDir),
         SiteFlags.read(settings, urls.listenPeer()),
         urls,
-        parseBootstrap(cluster),
+        parseBootstrap(initialCluster(listed, name, urls)),
         new NodeConfig.Timing(
             parseInt(HEARTBEAT_INTERVAL),
             parseInt(ELECTION_TIMEOUT),
@@ -72,6 +73,24 @@ final class ConfigParser {
         parseAuth(),
         parseLogging(),
         warnings);
+  }
+
+  /// The members to bootstrap with. A member that was meant to be a v2 proxy or to use v2 discovery
+  /// must not bootstrap, because it would accept writes as a separate cluster.
+  private InitialCluster initialCluster(InitialCluster listed, String name, NodeConfig.Urls urls) {
+    if (settings.ignored().contains("proxy")) {
+      return InitialCluster.unavailable(
+          "--proxy asks for a v2 proxy, which is not implemented. Use etcd grpc-proxy, or remove"
+              + " the flag to start a member.");
+    }
+    if (settings.has(INITIAL_CLUSTER)) {
+      return listed;
+    }
+    return settings.ignored().contains("discovery")
+        ? InitialCluster.unavailable(
+            "--discovery cannot bootstrap a member, because v2 discovery is not implemented."
+                + " Use --discovery-endpoints, --discovery-srv or --initial-cluster.")
+        : InitialCluster.singleMember(name, urls.advertisePeer());
   }
 
   /// The value of `--wal-dir`, or empty if it is unset or names the default WAL location.
@@ -104,11 +123,11 @@ final class ConfigParser {
 
   private NodeConfig.Tls parseTls(NodeConfig.Urls urls, String dataDir) {
     TlsFlags flags = new TlsFlags(settings, dataDir);
+    if (settings.has(Flag.CERT_FILE) && !urls.hasClientTls()) {
+      warnings.add("--cert-file is ignored, because no client URL uses https");
+    }
     return new NodeConfig.Tls(
-        flags.readClientSettings(
-            Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics())
-                .flatMap(List::stream)
-                .toList()),
+        flags.readClientSettings(urls.clientListeners()),
         flags.readPeerSettings(urls.listenPeer()));
   }
 
@@ -128,7 +147,15 @@ final class ConfigParser {
   private NodeConfig.Bootstrap parseBootstrap(InitialCluster cluster) {
     String state = settings.requireOneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
     Optional<DiscoverySettings> discovery =
-        DiscoverySettings.read(settings, parseDuration(Flag.DISCOVERY_REQUEST_TIMEOUT));
+        DiscoverySettings.read(
+            settings,
+            parseDuration(Flag.DISCOVERY_REQUEST_TIMEOUT)
+                .plus(parseDuration(Flag.DISCOVERY_DIAL_TIMEOUT)));
+    if (discovery.filter(DiscoverySettings::skipTlsVerify).isPresent()) {
+      warnings.add(
+          "--discovery-insecure-skip-tls-verify lets any server pose as the discovery service;"
+              + " use --discovery-cacert instead");
+    }
     return new NodeConfig.Bootstrap(
         cluster,
         NodeConfig.Bootstrap.State.valueOf(state.toUpperCase(Locale.ROOT)),
@@ -136,7 +163,9 @@ final class ConfigParser {
         parseRecovery(),
         QuorumSurvivors.read(settings.get(QUORUM_SURVIVORS)),
         RestoreConfig.validateStageName(settings.get(Flag.TAKE_STAGED)),
-        discovery);
+        discovery,
+        SrvSettings.read(settings),
+        settings.ignored().contains("enable-v2"));
   }
 
   private NodeConfig.Bootstrap.Recovery parseRecovery() {
@@ -162,11 +191,11 @@ final class ConfigParser {
               + " time to catch up");
     }
     return new NodeConfig.Limits(
-        parseLongOrDefault(SNAPSHOT_COUNT),
-        parseLongOrDefault(SNAPSHOT_CATCHUP_ENTRIES),
+        parseLimit(SNAPSHOT_COUNT, ENTRY_COUNT_MAX),
+        parseLimit(SNAPSHOT_CATCHUP_ENTRIES, ENTRY_COUNT_MAX),
         quota == 0 ? NodeConfig.Limits.QUOTA_BYTES_DEFAULT : Math.max(quota, 0),
-        parseInt(MAX_TXN_OPS),
-        parseInt(MAX_REQUEST_BYTES),
+        parseRequestLimit(MAX_TXN_OPS, TXN_OPS_MAX),
+        parseRequestLimit(MAX_REQUEST_BYTES, REQUEST_BYTES_MAX),
         parseInt(MAX_LEARNERS),
         settings.isTrue(STRICT_RECONFIG_CHECK),
         parseLong(SNAPSHOT_BYTES_PER_SECOND));
@@ -187,10 +216,13 @@ final class ConfigParser {
 
   private NodeConfig.Features parseFeatures() {
     FeatureGates gates = FeatureGates.parse(settings.get(FEATURE_GATES), warnings);
+    if (!List.of("basic", "extensive").contains(settings.get(METRICS))) {
+      warnings.add("--metrics is neither basic nor extensive, and is read as basic");
+    }
     return new NodeConfig.Features(
         progressInterval(),
         parseDuration(WARNING_APPLY_DURATION),
-        settings.requireOneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
+        settings.get(METRICS).equals("extensive"),
         settings.isTrue(ENABLE_GRPC_GATEWAY),
         new NodeConfig.Checks(
             gates.isOn(FeatureGate.INITIAL_CORRUPT_CHECK),
@@ -208,8 +240,13 @@ final class ConfigParser {
   }
 
   private CompactionMode parseCompaction() {
+    if (settings.get(AUTO_COMPACTION_MODE).isEmpty()) {
+      warnings.add("--auto-compaction-mode is empty, which turns auto-compaction off");
+      return CompactionMode.OFF;
+    }
     String mode = settings.requireOneOf(AUTO_COMPACTION_MODE, List.of("periodic", "revision"));
-    return CompactionMode.parse(mode.equals("periodic"), settings.get(AUTO_COMPACTION_RETENTION));
+    return CompactionMode.parse(
+        mode.equals("periodic"), settings.get(AUTO_COMPACTION_RETENTION), warnings);
   }
 
   private NodeConfig.Logging parseLogging() {
@@ -257,6 +294,25 @@ final class ConfigParser {
     return (int) value;
   }
 
+  private int parseRequestLimit(Flag flag, int max) {
+    if (settings.get(flag).equals("0")) {
+      warnings.add(flag.option() + "=0 would reject every request, so the default is used");
+    }
+    long limit = parseLimit(flag, max);
+    return limit < 0 ? parseInt(flag) : (int) limit;
+  }
+
+  /// Parses a limit that etcd reads as an unsigned 64-bit number, and lowers it to `max`.
+  private long parseLimit(Flag flag, long max) {
+    String text = settings.get(flag);
+    boolean overflows = text.matches("[1-9]\\d{18,19}") && Longs.tryParse(text) == null;
+    long value = overflows ? Long.MAX_VALUE : parseLongOrDefault(flag);
+    if (value > max) {
+      warnings.add("%s is lowered to its maximum of %d".formatted(flag.option(), max));
+    }
+    return Math.min(value, max);
+  }
+
   /// Treats 0 as unset, as etcd and gRPC-Go do.
   private long parseLongOrDefault(Flag flag) {
     long value = parseLong(flag);
@@ -278,7 +334,8 @@ final class ConfigParser {
     try {
       Duration duration = GoDuration.parse(value);
       if (duration.isNegative()) {
-        throw new ConfigRefused("%s must not be negative.".formatted(flag.option()));
+        warnings.add(flag.option() + " is negative, and is read as 0");
+        return Duration.ZERO;
       }
       return duration;
     } catch (IllegalArgumentException notADuration) {

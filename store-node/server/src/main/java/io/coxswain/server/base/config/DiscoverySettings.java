@@ -23,7 +23,8 @@ public record DiscoverySettings(
     String certFile,
     String keyFile,
     String user,
-    String password) {
+    String password,
+    boolean skipTlsVerify) {
 
   public DiscoverySettings {
     endpoints = List.copyOf(endpoints);
@@ -50,7 +51,8 @@ public record DiscoverySettings(
             settings.get(DISCOVERY_CERT),
             settings.get(DISCOVERY_KEY),
             colon < 0 ? user : user.substring(0, colon),
-            colon < 0 ? settings.get(DISCOVERY_PASSWORD) : user.substring(colon + 1)));
+            colon < 0 ? settings.get(DISCOVERY_PASSWORD) : user.substring(colon + 1),
+            settings.isTrue(Flag.DISCOVERY_INSECURE_SKIP_TLS_VERIFY)));
   }
 
   private static void requireTogether(Settings settings, Flag one, Flag other) {
@@ -62,6 +64,7 @@ public record DiscoverySettings(
   private static List<URI> endpoints(Settings settings) {
     boolean tls =
         !settings.isTrue(DISCOVERY_INSECURE_TRANSPORT)
+            || settings.isTrue(Flag.DISCOVERY_INSECURE_SKIP_TLS_VERIFY)
             || settings.has(DISCOVERY_CACERT)
             || settings.has(DISCOVERY_CERT);
     String scheme = tls ? "https://" : "http://";

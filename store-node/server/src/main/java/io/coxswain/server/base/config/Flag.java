@@ -113,16 +113,28 @@ enum Flag {
       "Name of the new cluster there. Its size must be in /_etcd/registry/TOKEN/_config/size."),
   DISCOVERY_REQUEST_TIMEOUT(
       Group.DISCOVERY, Kind.DURATION, "5s", "Time after which a discovery request is retried."),
+  DISCOVERY_DIAL_TIMEOUT(
+      Group.DISCOVERY, Kind.DURATION, "2s", "Additional time for a request to connect."),
   DISCOVERY_INSECURE_TRANSPORT(
       Group.DISCOVERY,
       Kind.BOOLEAN,
       "true",
       "Use plaintext for endpoints without a scheme, unless a certificate file is set."),
+  DISCOVERY_INSECURE_SKIP_TLS_VERIFY(
+      Group.DISCOVERY, Kind.BOOLEAN, "false", "Accept any certificate from the endpoints."),
   DISCOVERY_CACERT(Group.DISCOVERY, Kind.TEXT, "", "CA bundle that verifies the endpoints."),
   DISCOVERY_CERT(Group.DISCOVERY, Kind.TEXT, "", "Client certificate for the endpoints."),
   DISCOVERY_KEY(Group.DISCOVERY, Kind.TEXT, "", "Private key for --discovery-cert."),
   DISCOVERY_USER(Group.DISCOVERY, Kind.TEXT, "", "User for the endpoints: name[:password]."),
   DISCOVERY_PASSWORD(Group.DISCOVERY, Kind.TEXT, "", "Password of --discovery-user."),
+  DISCOVERY_SRV(
+      Group.DISCOVERY,
+      Kind.TEXT,
+      "",
+      "Full DNS domain whose SRV records _etcd-server-ssl._tcp and _etcd-server._tcp list the"
+          + " members. Replaces --initial-cluster."),
+  DISCOVERY_SRV_NAME(
+      Group.DISCOVERY, Kind.TEXT, "", "Suffix of those records: _etcd-server-SUFFIX._tcp."),
 
   WATCH_PROGRESS_NOTIFY_INTERVAL(
       Group.FEATURES,
@@ -197,6 +209,11 @@ enum Flag {
       Group.SECURITY, Kind.BOOLEAN, "false", "Require clients to present a certificate (mTLS)."),
   CLIENT_CRL_FILE(
       Group.SECURITY, Kind.TEXT, "", "Certificate revocation list (CRL) for client certificates."),
+  CLIENT_CERT_ALLOWED_CN(
+      Group.SECURITY,
+      Kind.TEXT,
+      "",
+      "Allowed common names (CN); a client certificate must have one of them."),
   CLIENT_CERT_ALLOWED_HOSTNAME(
       Group.SECURITY,
       Kind.TEXT,

@@ -22,6 +22,11 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     peerUrlsByName = Collections.unmodifiableMap(copy);
   }
 
+  /// A member list that could not be determined. Using it fails with `reason`.
+  public static InitialCluster unavailable(String reason) {
+    return new InitialCluster(Map.of(), reason);
+  }
+
   static InitialCluster singleMember(String name, List<URI> peerUrls) {
     return new InitialCluster(Map.of(name, peerUrls), "");
   }
@@ -32,7 +37,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     try {
       return new InitialCluster(parse(text), "");
     } catch (ConfigRefused unreadable) {
-      return new InitialCluster(Map.of(), String.valueOf(unreadable.getMessage()));
+      return unavailable(String.valueOf(unreadable.getMessage()));
     }
   }
 

@@ -1,11 +1,13 @@
 package io.coxswain.server.base.config;
 
 import io.coxswain.api.site.Site;
+import io.coxswain.server.base.world.Endpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A member's validated startup configuration, with one nested record per topic.
 ///
@@ -55,7 +57,9 @@ public record NodeConfig(
             bootstrap.recovery,
             bootstrap.survivors,
             bootstrap.stagedRestore,
-            bootstrap.discovery);
+            bootstrap.discovery,
+            bootstrap.srv,
+            bootstrap.v2Enabled);
     return new NodeConfig(
         name, dataDir, walDir, site, urls, found, timing, limits, grpc, features, tls, auth,
         logging, warnings);
@@ -80,6 +84,18 @@ public record NodeConfig(
       advertisePeer = List.copyOf(advertisePeer);
       advertiseClient = List.copyOf(advertiseClient);
     }
+
+    /// The listen URLs to which the client TLS settings apply.
+    List<URI> clientListeners() {
+      return Stream.of(listenClient, listenClientHttp, listenMetrics)
+          .flatMap(List::stream)
+          .toList();
+    }
+
+    /// Whether a client or metrics port uses TLS. Otherwise the client TLS files are not read.
+    public boolean hasClientTls() {
+      return clientListeners().stream().anyMatch(Endpoint::isTls);
+    }
   }
 
   /// The settings for bootstrap, quorum recovery and staged restores. The initial cluster is
@@ -89,6 +105,8 @@ public record NodeConfig(
   /// @param survivors the form of quorum recovery that can be set on all members at once
   /// @param stagedRestore the name of a staged restore to start from, or empty
   /// @param discovery if present, `cluster` holds only this member until the others are discovered
+  /// @param srv like `discovery`, but through DNS
+  /// @param v2Enabled whether `--enable-v2` is set, so that clients may depend on etcd's v2 keys
   public record Bootstrap(
       InitialCluster cluster,
       State state,
@@ -96,7 +114,9 @@ public record NodeConfig(
       Recovery recovery,
       QuorumSurvivors survivors,
       String stagedRestore,
-      Optional<DiscoverySettings> discovery) {
+      Optional<DiscoverySettings> discovery,
+      Optional<SrvSettings> srv,
+      boolean v2Enabled) {
 
     /// etcd's `--initial-cluster-state`.
     public enum State {

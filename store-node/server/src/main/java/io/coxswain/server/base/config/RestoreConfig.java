@@ -99,7 +99,7 @@ public record RestoreConfig(
           "restore needs --from FILE, a snapshot file such as etcdctl snapshot save writes.");
     }
     NodeConfig member = NodeConfig.read(others, environment, machine);
-    if (member.bootstrap().discovery().isPresent()) {
+    if (member.bootstrap().discovery().isPresent() || member.bootstrap().srv().isPresent()) {
       throw new ConfigRefused(
           "restore cannot use discovery. List the members in --initial-cluster.");
     }

@@ -2,19 +2,23 @@ package io.coxswain.server.base.config;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Raw values by flag, before they are parsed, and warnings for the user.
 ///
 /// @param values only flags that were given
+/// @param ignored the names of the unsupported flags that ask for something
 /// @param warnings one line each
-record Settings(Map<Flag, String> values, List<String> warnings) {
+record Settings(Map<Flag, String> values, Set<String> ignored, List<String> warnings) {
 
   Settings {
     values = Map.copyOf(values);
+    ignored = Set.copyOf(ignored);
     warnings = List.copyOf(warnings);
   }
 
@@ -62,7 +66,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
   /// Merges the sources as etcd does: a configuration file replaces everything else, and a flag
   /// overrides its environment variable.
   ///
-  /// @throws ConfigRefused if a flag is unknown or unsupported
+  /// @throws ConfigRefused if a flag is unknown
   static Settings read(List<String> arguments, Map<String, String> environment, Machine machine) {
     Collector flags = new Collector();
     CommandLine.parse(arguments, flags);
@@ -116,6 +120,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
   static final class Collector {
     private final Map<Flag, String> values = new EnumMap<>(Flag.class);
     private final Map<String, String> unsupported = new java.util.TreeMap<>();
+    private final Set<String> ignored = new HashSet<>();
     private final List<String> warnings = new ArrayList<>();
 
     /// Whether the name is a known flag, supported or not.
@@ -150,21 +155,31 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
     }
 
     Settings toSettings() {
-      unsupported.forEach(this::checkUnsupported);
-      return new Settings(values, warnings);
+      unsupported.forEach(this::translateOrIgnore);
+      return new Settings(values, ignored, warnings);
     }
 
-    private void checkUnsupported(String key, String value) {
-      UnsupportedFlags.FlagHandling flag = UnsupportedFlags.find(key).orElseThrow();
-      if (flag.harmless().contains(normalize(key, value))) {
-        return;
-      }
-      switch (flag) {
-        case UnsupportedFlags.FlagHandling.Ignored(String why, _) ->
-            warn("--%s is accepted and ignored: %s".formatted(key, why));
-        case UnsupportedFlags.FlagHandling.Refused(String why, _) ->
-            throw new ConfigRefused(
-                "--%s=%s cannot be used: %s. Remove it.".formatted(key, value, why));
+    /// Passes the value of a renamed flag to its successor, unless that is also set. Ignores any
+    /// other flag.
+    private void translateOrIgnore(String key, String value) {
+      Optional<Flag> successor = ExperimentalFlags.successorFlag(key);
+      Optional<FeatureGate> gate = ExperimentalFlags.successorGate(key);
+      if (successor.isPresent()) {
+        boolean applied = values.putIfAbsent(successor.get(), value) == null;
+        warn(
+            "--%s is %s %s"
+                .formatted(key, applied ? "read as" : "overridden by", successor.get().option()));
+      } else if (gate.isPresent()) {
+        String setting = gate.get().gateName() + "=" + value;
+        // The last setting of a gate wins.
+        values.merge(Flag.FEATURE_GATES, setting, (explicit, _) -> setting + "," + explicit);
+        warn("--%s is read as --feature-gates=%s".formatted(key, setting));
+      } else {
+        UnsupportedFlags.Ignored flag = UnsupportedFlags.find(key).orElseThrow();
+        if (!flag.harmless().contains(normalize(key, value))) {
+          ignored.add(key);
+          warn("--%s is accepted and ignored: %s".formatted(key, flag.why()));
+        }
       }
     }
 

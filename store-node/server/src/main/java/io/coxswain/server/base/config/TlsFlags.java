@@ -56,7 +56,11 @@ final class TlsFlags {
   ///
   /// @param listening the client, client HTTP and metrics listen URLs
   TlsSettings readClientSettings(List<URI> listening) {
-    Optional<KeyPair> given = serverKeyPair(CERT_FILE, KEY_FILE);
+    boolean unusedHalfPair =
+        settings.has(CERT_FILE) != settings.has(KEY_FILE)
+            && listening.stream().noneMatch(Endpoint::isTls);
+    Optional<KeyPair> given =
+        unusedHalfPair ? Optional.empty() : serverKeyPair(CERT_FILE, KEY_FILE);
     Optional<SelfSigned> selfSigned = selfSigned(AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
       return selfSigned("client", selfSigned.get());
@@ -70,11 +74,11 @@ final class TlsFlags {
     return new TlsSettings(
         given,
         Optional.empty(),
-        clientKeyPair(CLIENT_CERT_FILE, CLIENT_KEY_FILE),
+        given.flatMap(_ -> clientKeyPair(CLIENT_CERT_FILE, CLIENT_KEY_FILE)),
         settings.get(TRUSTED_CA_FILE),
         settings.has(TRUSTED_CA_FILE) || settings.isTrue(CLIENT_CERT_AUTH),
         settings.list(CLIENT_CERT_ALLOWED_HOSTNAME),
-        List.of(),
+        settings.list(Flag.CLIENT_CERT_ALLOWED_CN),
         settings.get(CLIENT_CRL_FILE),
         protocols());
   }
@@ -93,7 +97,7 @@ final class TlsFlags {
                 .formatted(url.getRawAuthority()));
     List<String> names = settings.list(PEER_CERT_ALLOWED_HOSTNAME);
     List<String> commonNames = settings.list(PEER_CERT_ALLOWED_CN);
-    if (!names.isEmpty() && !commonNames.isEmpty()) {
+    if (given.isPresent() && !names.isEmpty() && !commonNames.isEmpty()) {
       throw new ConfigRefused(
           "AllowedCNs and AllowedHostnames are mutually exclusive (cns=%s, hostnames=%s)"
               .formatted(formatQuotedList(commonNames), formatQuotedList(names)));
@@ -101,7 +105,7 @@ final class TlsFlags {
     return new TlsSettings(
         given,
         Optional.empty(),
-        clientKeyPair(PEER_CLIENT_CERT_FILE, PEER_CLIENT_KEY_FILE),
+        given.flatMap(_ -> clientKeyPair(PEER_CLIENT_CERT_FILE, PEER_CLIENT_KEY_FILE)),
         settings.get(PEER_TRUSTED_CA_FILE),
         settings.has(PEER_TRUSTED_CA_FILE) || settings.isTrue(PEER_CLIENT_CERT_AUTH),
         names,

@@ -5,35 +5,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The etcd flags that are recognized but not supported. Flags that are irrelevant to Coxswain are
-/// accepted with a warning. Flags that request a missing feature are rejected, unless their value
-/// matches the member's actual behaviour.
+/// The etcd flags that are accepted with a warning and have no effect (decision 099).
 final class UnsupportedFlags {
 
-  /// How an unsupported flag is handled.
-  sealed interface FlagHandling {
-    String why();
-
-    /// The values that match the member's actual behaviour. They are accepted without a warning.
-    List<String> harmless();
-
-    /// The flag is accepted with a warning and has no effect.
-    record Ignored(String why, List<String> harmless) implements FlagHandling {
-      public Ignored {
-        harmless = List.copyOf(harmless);
-      }
-    }
-
-    /// The flag is a configuration error.
-    record Refused(String why, List<String> harmless) implements FlagHandling {
-      public Refused {
-        harmless = List.copyOf(harmless);
-      }
+  /// The reason for ignoring a flag.
+  ///
+  /// @param harmless the values that match the member's behaviour, and cause no warning
+  record Ignored(String why, List<String> harmless) {
+    Ignored {
+      harmless = List.copyOf(harmless);
     }
   }
 
-  /// The `ignored` list in etcd's `server/etcdmain/config.go`, except `config`, which is most
-  /// likely a mistake for `config-file`.
+  /// From the `ignored` list in etcd's `server/etcdmain/config.go`.
   private static final List<String> REMOVED_LONG_AGO =
       List.of(
           "cluster-active-size",
@@ -49,15 +33,17 @@ final class UnsupportedFlags {
           "v",
           "vv");
 
-  private static final Map<String, FlagHandling> BY_KEY = buildTable();
+  private static final Map<String, Ignored> BY_KEY = buildTable();
 
   private UnsupportedFlags() {}
 
   /// Looks up a flag that is not in [Flag].
-  static Optional<FlagHandling> find(String key) {
-    if (key.startsWith("experimental-")) {
+  static Optional<Ignored> find(String key) {
+    if (key.startsWith(ExperimentalFlags.PREFIX)) {
       return Optional.of(
-          new FlagHandling.Ignored("etcd removed its experimental flags in 3.7", List.of()));
+          BY_KEY.getOrDefault(
+              ExperimentalFlags.withoutPrefix(key),
+              new Ignored("etcd 3.7 has no such flag", List.of())));
     }
     return Optional.ofNullable(BY_KEY.get(key));
   }
@@ -69,7 +55,9 @@ final class UnsupportedFlags {
 
   /// Whether the flag may be given without a value, like a Go boolean flag.
   static boolean isBoolean(String key) {
-    return BOOLEANS.contains(key) || REMOVED_LONG_AGO.contains(key);
+    return BOOLEANS.contains(ExperimentalFlags.withoutPrefix(key))
+        || ExperimentalFlags.successorGate(key).isPresent()
+        || REMOVED_LONG_AGO.contains(key);
   }
 
   private static final List<String> BOOLEANS =
@@ -78,36 +66,27 @@ final class UnsupportedFlags {
           "memory-mlock",
           "socket-reuse-port",
           "socket-reuse-address",
-          "discovery-insecure-skip-tls-verify",
+          "config",
           "pre-vote",
           "peer-skip-client-san-verification",
           "enable-pprof",
           "enable-v2",
           "enable-distributed-tracing",
-          "unsafe-no-fsync",
-          "experimental-initial-corrupt-check",
-          "experimental-compact-hash-check-enabled",
-          "experimental-enable-lease-checkpoint",
-          "experimental-enable-lease-checkpoint-persist",
-          "experimental-peer-skip-client-san-verification",
-          "experimental-memory-mlock",
-          "experimental-txn-mode-write-with-shared-buffer",
-          "experimental-stop-grpc-service-on-defrag",
-          "experimental-enable-distributed-tracing");
+          "unsafe-no-fsync");
 
-  private static Map<String, FlagHandling> buildTable() {
-    Map<String, FlagHandling> table = new TreeMap<>();
+  private static Map<String, Ignored> buildTable() {
+    Map<String, Ignored> table = new TreeMap<>();
     ignoreIrrelevantFlags(table);
     ignoreFixedBehaviourFlags(table);
     ignoreTracingFlags(table);
     addSecurityFlags(table);
     addDiscoveryFlags(table);
     addV2Flags(table);
-    refuse(table, "tracing is not implemented", "enable-distributed-tracing", "false");
+    ignoreUnlessSetTo(table, "tracing is not implemented", "enable-distributed-tracing", "false");
     return table;
   }
 
-  private static void ignoreIrrelevantFlags(Map<String, FlagHandling> table) {
+  private static void ignoreIrrelevantFlags(Map<String, Ignored> table) {
     ignore(table, "WAL segments are deleted as soon as no member needs them", "max-wals");
     ignore(
         table,
@@ -147,7 +126,7 @@ final class UnsupportedFlags {
     ignore(table, "pprof is specific to Go; use jcmd and Java Flight Recorder", "enable-pprof");
   }
 
-  private static void ignoreTracingFlags(Map<String, FlagHandling> table) {
+  private static void ignoreTracingFlags(Map<String, Ignored> table) {
     ignore(
         table,
         "tracing is not implemented",
@@ -157,59 +136,41 @@ final class UnsupportedFlags {
         "distributed-tracing-sampling-rate");
   }
 
-  private static void ignoreFixedBehaviourFlags(Map<String, FlagHandling> table) {
+  private static void ignoreFixedBehaviourFlags(Map<String, Ignored> table) {
     ignore(table, "etcd also ignores it", REMOVED_LONG_AGO.toArray(String[]::new));
-    table.put("pre-vote", new FlagHandling.Ignored("pre-vote is always on", List.of("true")));
+    ignore(table, "etcd also ignores it; did you mean --config-file?", "config");
+    ignoreUnlessSetTo(table, "it is a command, not a setting", "version", "false");
+    table.put("pre-vote", new Ignored("pre-vote is always on", List.of("true")));
     table.put(
         "unsafe-no-fsync",
-        new FlagHandling.Ignored(
-            "a member acknowledges writes only after fsync", List.of("false")));
+        new Ignored("a member acknowledges writes only after fsync", List.of("false")));
   }
 
-  private static void addSecurityFlags(Map<String, FlagHandling> table) {
+  private static void addSecurityFlags(Map<String, Ignored> table) {
     ignore(
         table,
         "a peer's certificate is not checked against its source address",
         "peer-skip-client-san-verification");
-    refuse(
-        table,
-        "use --client-cert-allowed-hostname to restrict client certificates",
-        "client-cert-allowed-cn",
-        "");
   }
 
-  private static void addDiscoveryFlags(Map<String, FlagHandling> table) {
-    for (String key :
-        List.of("discovery", "discovery-proxy", "discovery-srv", "discovery-srv-name")) {
-      refuse(
-          table,
-          "only v3 discovery is implemented; use --discovery-endpoints or --initial-cluster",
-          key,
-          "");
+  private static void addDiscoveryFlags(Map<String, Ignored> table) {
+    for (String key : List.of("discovery", "discovery-proxy")) {
+      ignoreUnlessSetTo(table, "v2 discovery is not implemented", key, "");
     }
-    refuse(table, "it is a section of the configuration file", "discovery-config", "");
+    ignoreUnlessSetTo(table, "it is a section of the configuration file", "discovery-config", "");
     ignore(table, "there is no v2 proxy", "discovery-fallback");
     ignore(
         table,
-        "discovery uses only --discovery-request-timeout",
-        "discovery-dial-timeout",
+        "discovery polls with short requests",
         "discovery-keepalive-time",
         "discovery-keepalive-timeout");
-    table.put(
-        "discovery-insecure-skip-tls-verify",
-        new FlagHandling.Ignored(
-            "certificates are always verified; set --discovery-cacert", List.of("false")));
   }
 
   /// Adds the v2 API and proxy flags of etcd 3.5. Existing configurations often set them to their
   /// default values.
-  private static void addV2Flags(Map<String, FlagHandling> table) {
-    refuse(
-        table,
-        "the v2 API is not served and its keys are not converted; move its clients to v3 first",
-        "enable-v2",
-        "false");
-    refuse(table, "there is no v2 proxy", "proxy", "off");
+  private static void addV2Flags(Map<String, Ignored> table) {
+    ignoreUnlessSetTo(table, "the v2 API is not served", "enable-v2", "false");
+    ignoreUnlessSetTo(table, "there is no v2 proxy", "proxy", "off", "");
     ignore(
         table,
         "there is no v2 proxy",
@@ -220,14 +181,14 @@ final class UnsupportedFlags {
         "proxy-write-timeout");
   }
 
-  private static void ignore(Map<String, FlagHandling> table, String why, String... keys) {
+  private static void ignore(Map<String, Ignored> table, String why, String... keys) {
     for (String key : keys) {
-      table.put(key, new FlagHandling.Ignored(why, List.of()));
+      table.put(key, new Ignored(why, List.of()));
     }
   }
 
-  private static void refuse(
-      Map<String, FlagHandling> table, String why, String key, String... harmless) {
-    table.put(key, new FlagHandling.Refused(why, List.of(harmless)));
+  private static void ignoreUnlessSetTo(
+      Map<String, Ignored> table, String why, String key, String... harmless) {
+    table.put(key, new Ignored(why, List.of(harmless)));
   }
 }

@@ -142,7 +142,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
           causes.failure(
               Kind.NOT_ALLOWED,
               "the certificate has none of the common names " + commonNames,
-              "issue it for one of them, or change --peer-cert-allowed-cn"));
+              "issue it for one of them, or change " + side.allowedCommonNamesFlag()));
     }
   }
 

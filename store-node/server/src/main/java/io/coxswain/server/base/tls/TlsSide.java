@@ -30,6 +30,10 @@ public enum TlsSide {
     return crlFlag;
   }
 
+  String allowedCommonNamesFlag() {
+    return this == PEERS ? "--peer-cert-allowed-cn" : "--client-cert-allowed-cn";
+  }
+
   String allowedNamesFlag() {
     return allowedNamesFlag;
   }

@@ -18,7 +18,7 @@ public record UrlComparison(Function<String, Optional<String>> addressOf) {
     return new HashSet<>(some).equals(new HashSet<>(others));
   }
 
-  boolean areEquivalent(Collection<URI> some, Collection<URI> others) {
+  public boolean areEquivalent(Collection<URI> some, Collection<URI> others) {
     if (areLiterallyEqual(some, others)) {
       return true;
     }

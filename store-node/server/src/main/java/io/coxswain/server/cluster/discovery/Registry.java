@@ -60,7 +60,8 @@ final class Registry implements AutoCloseable {
       entries.put(ClientCredentials.USERNAME, settings.user());
       entries.put(ClientCredentials.PASSWORD, settings.password());
     }
-    return ClientCredentials.of("the discovery flags", entries);
+    ClientCredentials credentials = ClientCredentials.of("the discovery flags", entries);
+    return settings.skipTlsVerify() ? credentials.withoutServerVerification() : credentials;
   }
 
   private interface Parser {

@@ -1,4 +1,4 @@
-/// **etcd's v3 discovery:** the initial members of a new cluster find each other through keys in another cluster.
+/// **Discovery:** the initial members of a new cluster find each other through keys in another cluster, or through DNS.
 ///
 /// Start reading at: `Discovery`.
 @NullMarked

@@ -37,7 +37,7 @@ class DiscoverySettingsTest {
     assertThat(flags.discovery())
         .contains(
             new DiscoverySettings(
-                endpoints, Duration.ofSeconds(5), "/ca", "", "", "me", "se:cret"));
+                endpoints, Duration.ofSeconds(5 + 2), "/ca", "", "", "me", "se:cret", false));
     assertThat(flags.token()).isEqualTo("t");
     assertThat(file).isEqualTo(flags);
     assertThat(flags.toString()).doesNotContain("cret");

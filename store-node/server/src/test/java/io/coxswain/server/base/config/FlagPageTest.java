@@ -36,11 +36,10 @@ class FlagPageTest {
         .collect(Collectors.joining("\n"));
   }
 
-  private static String unserved(Class<?> kind) {
+  private static String unserved() {
     Map<String, String> byReason = new LinkedHashMap<>();
     for (String key : UnsupportedFlags.keys()) {
       UnsupportedFlags.find(key)
-          .filter(kind::isInstance)
           .ifPresent(flag -> byReason.merge(flag.why(), "`--" + key + "`", (a, b) -> a + ", " + b));
     }
     return byReason.entrySet().stream()
@@ -59,7 +58,7 @@ class FlagPageTest {
     return """
     # Flags
 
-    This page lists every flag of etcd 3.7 and Coxswain's own flags. It is generated from the `config` package of `store-node/server`, and a test
+    This page lists every flag of etcd 3.5 to 3.7 and Coxswain's own flags. It is generated from the `config` package of `store-node/server`, and a test
     checks it against `etcd --help`.
 
     You can also set a flag `--x-y` with the environment variable `ETCD_X_Y`, or with the key `x-y` in the YAML file that `--config-file` names.
@@ -74,13 +73,7 @@ class FlagPageTest {
 
     ## Accepted with a warning, and ignored
 
-    Every `--experimental-*` flag is also ignored with a warning, because etcd 3.7 removed them.
-
-    | Flag | Reason |
-    |---|---|
-    %s
-
-    ## Rejected unless empty or false
+    An `--experimental-*` flag acts as the flag or feature gate that replaced it, and the warning names that successor. Without one, it is ignored.
 
     | Flag | Reason |
     |---|---|
@@ -90,11 +83,6 @@ class FlagPageTest {
 
     Implemented: %s. Accepted with a warning, and ignored: %s.
     """
-        .formatted(
-            served(),
-            unserved(UnsupportedFlags.FlagHandling.Ignored.class),
-            unserved(UnsupportedFlags.FlagHandling.Refused.class),
-            gates(true),
-            gates(false));
+        .formatted(served(), unserved(), gates(true), gates(false));
   }
 }

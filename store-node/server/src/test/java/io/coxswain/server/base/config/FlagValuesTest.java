@@ -133,11 +133,7 @@ class FlagValuesTest {
   void inRevisionModeItIsRevisions() {
     assertThat(compaction("revision", "1000")).isEqualTo(new CompactionMode.Revisions(1000));
     assertThat(compaction("revision", "0")).isEqualTo(CompactionMode.OFF);
-    assertThatThrownBy(() -> compaction("revision", "5m"))
-        .isInstanceOf(ConfigRefused.class)
-        .hasMessage(
-            "--auto-compaction-retention must be a number of revisions in the mode \"revision\","
-                + " was \"5m\".");
+    assertThat(compaction("revision", "5m")).isEqualTo(CompactionMode.OFF);
   }
 
   private static CompactionMode compaction(String mode, String retention) {

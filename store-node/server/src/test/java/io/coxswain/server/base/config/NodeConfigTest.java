@@ -61,7 +61,9 @@ class NodeConfigTest {
                     NodeConfig.Bootstrap.Recovery.NONE,
                     new QuorumSurvivors(Map.of()),
                     "",
-                    Optional.empty()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false),
                 new NodeConfig.Timing(100, 1000, false, false),
                 new NodeConfig.Limits(10_000, 5_000, 2L << 30, 128, 1_572_864, 1, true, 0),
                 new NodeConfig.Grpc(
@@ -121,7 +123,9 @@ class NodeConfigTest {
       // Discovery excludes --initial-cluster, and has a test of its own.
       case DISCOVERY_ENDPOINTS, DISCOVERY_TOKEN, DISCOVERY_USER, DISCOVERY_PASSWORD -> "";
       case DISCOVERY_CACERT, DISCOVERY_CERT, DISCOVERY_KEY -> "";
-      case DISCOVERY_REQUEST_TIMEOUT -> "7s";
+      case DISCOVERY_SRV, DISCOVERY_SRV_NAME -> "";
+      case DISCOVERY_REQUEST_TIMEOUT, DISCOVERY_DIAL_TIMEOUT -> "7s";
+      case DISCOVERY_INSECURE_SKIP_TLS_VERIFY -> "true";
       case DISCOVERY_INSECURE_TRANSPORT -> "false";
       case WATCH_PROGRESS_NOTIFY_INTERVAL -> "1m30s";
       case WARNING_APPLY_DURATION -> "200ms";
@@ -142,6 +146,7 @@ class NodeConfigTest {
       case CLIENT_CERT_AUTH, PEER_CLIENT_CERT_AUTH -> "true";
       case CLIENT_CRL_FILE, PEER_CRL_FILE -> "/t/gone.crl";
       case CLIENT_CERT_ALLOWED_HOSTNAME -> "a.example,b.example";
+      case CLIENT_CERT_ALLOWED_CN -> "c";
       case PEER_CERT_ALLOWED_CN -> "n1,n2";
       case PEER_CERT_ALLOWED_HOSTNAME -> ""; // excludes the other way
       case AUTO_TLS, PEER_AUTO_TLS -> "true"; // of no meaning beside a certificate
@@ -150,7 +155,7 @@ class NodeConfigTest {
       case TLS_MAX_VERSION -> "TLS1.2";
       case CIPHER_SUITES -> "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305";
       case METRICS -> "extensive";
-      case LISTEN_METRICS_URLS -> "http://0.0.0.0:12381";
+      case LISTEN_METRICS_URLS -> "https://0.0.0.0:12381";
       case LOG_LEVEL -> "warn";
       case LOG_FORMAT -> "console";
       case LOG_OUTPUTS -> "stdout,/l/n1.log";
@@ -196,7 +201,7 @@ class NodeConfigTest {
               List.of(URI.create("https://10.0.0.1:12380")),
               List.of(URI.create("http://10.0.0.1:12379"), URI.create("http://127.0.0.1:0")),
               List.of(URI.create("http://10.0.0.1:12378")),
-              List.of(URI.create("http://0.0.0.0:12381")),
+              List.of(URI.create("https://0.0.0.0:12381")),
               List.of(URI.create("http://n1.example:2380")),
               List.of(URI.create("http://n1.example:2379"))),
           new NodeConfig.Bootstrap(
@@ -210,7 +215,9 @@ class NodeConfigTest {
               NodeConfig.Bootstrap.Recovery.FORCE_NEW_CLUSTER,
               new QuorumSurvivors(Map.of(0xf2cb1557076fcb4dL, "n2", 7L, "n1")),
               "r1",
-              Optional.empty()),
+              Optional.empty(),
+              Optional.empty(),
+              false),
           new NodeConfig.Timing(50, 300, true, true),
           new NodeConfig.Limits(101, 102, 53_248, 103, 104, 2, false, 2_000_000),
           new NodeConfig.Grpc(
@@ -227,7 +234,7 @@ class NodeConfigTest {
               WarmUpMode.OFF,
               false),
           new NodeConfig.Tls(
-              otherTls(List.of("a.example", "b.example"), List.of()),
+              otherTls(List.of("a.example", "b.example"), List.of("c")),
               otherTls(List.of(), List.of("n1", "n2"))),
           new NodeConfig.Auth(
               new TokenSettings.Jwt("ES256", "/k.pub", "/k", Duration.ofMinutes(10)), 5, true),
@@ -343,7 +350,6 @@ class NodeConfigTest {
       textBlock =
           """
           --snapshot-cuont=5 | --snapshot-cuont is not known; did you mean --snapshot-count?
-          --config=c.yml | --config is not known; did you mean --config-file?
           --qqqqqqqqqqqqqqq | --qqqqqqqqqqqqqqq is not known; --help lists every flag.
           gateway | "gateway" is not a flag; every argument starts with --. (Booleans are --x or --x=false.)
           --name= | --name is empty; every member needs a name.
@@ -354,14 +360,9 @@ class NodeConfigTest {
           --election-timeout=60000 | --election-timeout[60000ms] is too long, and should be set less than 50000ms
           --election-timeout=99999999999 | --election-timeout is out of range: 99999999999.
           --snapshot-count=-1 | --snapshot-count must be at least 1, was -1.
-          --max-txn-ops=0 | --max-txn-ops must be at least 1, was 0.
-          --max-request-bytes=0 | --max-request-bytes must be at least 1, was 0.
           --max-learners=-1 | --max-learners must be at least 0, was -1.
           --grpc-keepalive-timeout=5 | --grpc-keepalive-timeout must be a duration such as 500ms or 1m30s, was "5".
-          --auto-compaction-mode= | --auto-compaction-mode must be one of periodic, revision, was "".
           --auto-compaction-retention=soon | --auto-compaction-retention must be hours or a duration such as 5m or 1h30m, was "soon".
-          --auto-compaction-retention=-5m | --auto-compaction-retention must be 0 or at least 10 ms, was PT-5M.
-          --metrics=all | --metrics must be one of basic, extensive, was "all".
           --log-level=foo | --log-level must be one of debug, info, warn, error, panic, fatal, was "foo".
           --strict-reconfig-check=maybe | --strict-reconfig-check must be true or false, was "maybe".
           --initial-cluster-state=old | --initial-cluster-state must be one of new, existing, was "old".
@@ -375,14 +376,11 @@ class NodeConfigTest {
           --listen-peer-urls=, | --listen-peer-urls: "" needs the form http://host:port.
           snapshot | There is no command snapshot. Use coxswain-store restore --from FILE, or etcdutl.
           --discovery-token=t | both --discovery-token and --discovery-endpoints must be set
-          --discovery-srv=example.org | --discovery-srv=example.org cannot be used: only v3 discovery is implemented; use --discovery-endpoints or --initial-cluster. Remove it.
-          --enable-v2 | --enable-v2=true cannot be used: the v2 API is not served and its keys are not converted; move its clients to v3 first. Remove it.
           --auth-token=jwt,pub-key=/k | auth: invalid auth options: --auth-token=jwt,pub-key=/k: sign-method must be one of ES256, ES384, ES512, EdDSA, HS256, HS384, HS512, PS256, PS384, PS512, RS256, RS384, RS512.
           --auth-token=jwt,sign-method=HS256,pub-key=/k | auth: missing key data: --auth-token names no priv-key.
           --auth-token=oauth | auth: invalid auth options: --auth-token=oauth: it must begin with simple or jwt.
           --enable-log-rotation | --enable-log-rotation needs exactly one file in --log-outputs.
-          --cert-file=/c | KeyFile and CertFile must both be present[key: , cert: /c]
-          --peer-client-key-file=/k | ClientKeyFile and ClientCertFile must both be present or both absent: key: /k, cert: ]
+          --peer-cert-file=/c | KeyFile and CertFile must both be present[key: , cert: /c]
           --tls-min-version=TLS1.1 | unexpected TLS version "TLS1.1" (must be one of: TLS1.2, TLS1.3)
           --cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA | --cipher-suites names only suites with RSA key exchange, RC4 or 3DES, which are not supported; add one such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, or remove the flag
           --cipher-suites=ECDHE-RSA-AES128-SHA | unexpected TLS cipher suite "ECDHE-RSA-AES128-SHA" in --cipher-suites; use IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
@@ -399,7 +397,9 @@ class NodeConfigTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "config-file: other.yml",
+        "peer-transport-security: {cert-file: /c, key-file: /k, client-key-file: /k}",
+        "{listen-client-urls: 'https://127.0.0.1:1', client-transport-security: {cert-file: /c}}",
+        "{discovery-srv: example.org, initial-cluster: 'a=http://a:1'}",
         "just text",
         "a: [",
         "name: {first: x}",
@@ -422,7 +422,7 @@ class NodeConfigTest {
             "--max-wals=3",
             "--v2-deprecation",
             "gone",
-            "--experimental-enable-lease-checkpoint",
+            "--experimental-memory-mlock",
             "--logger=zap",
             "--pre-vote=false",
             "--unsafe-no-fsync",
