@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The main class of `coxswain-store`. It runs one member until SIGTERM, or the `restore` command.
-/// The launcher scripts dispatch the other commands to `store-node/tools`.
+/// The main class of `coxswain-store`. It runs one member until SIGTERM, `restore` or
+/// `check-swap`. The launcher scripts dispatch the other commands to `store-node/tools`.
 public final class CoxswainStore {
   private static final int EXIT_FAILED = 1;
 
@@ -47,6 +47,10 @@ public final class CoxswainStore {
       restore(given.subList(1, given.size()));
       return;
     }
+    if (!given.isEmpty() && given.getFirst().equals("check-swap")) {
+      checkSwap(given.subList(1, given.size()));
+      return;
+    }
     try {
       NodeConfig config = NodeConfig.read(given, System.getenv(), new ThisMachine());
       LogSetup.applyWithAsyncOutputs(config.logging());
@@ -64,6 +68,18 @@ public final class CoxswainStore {
       RestoreConfig config = RestoreConfig.read(arguments, System.getenv(), new ThisMachine());
       LogSetup.apply(config.member().logging());
       System.out.print(RestoreCommand.run(config));
+    } catch (ConfigRefused | StoreFault refused) {
+      System.err.println(refused.getMessage());
+      System.exit(EXIT_FAILED);
+    }
+  }
+
+  /// Leaves `--log-outputs` unused, because the running etcd writes to those files.
+  private static void checkSwap(List<String> arguments) {
+    try {
+      NodeConfig config = NodeConfig.read(arguments, System.getenv(), new ThisMachine());
+      config.warnings().forEach(warning -> System.out.println("Warning: " + warning));
+      System.out.print(CheckSwapCommand.run(config));
     } catch (ConfigRefused | StoreFault refused) {
       System.err.println(refused.getMessage());
       System.exit(EXIT_FAILED);

@@ -1,21 +1,30 @@
 package io.coxswain.server.node;
 
 import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.config.TlsSettings;
+import io.coxswain.server.base.config.TokenSettings;
 import io.coxswain.server.base.disk.DataLayout;
+import io.coxswain.server.base.disk.LiveEtcdDisk;
 import io.coxswain.server.base.disk.SplitDisk;
 import io.coxswain.server.base.fault.FaultCode;
 import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.platform.DataDirectoryLock;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.SystemClock;
+import io.coxswain.server.base.platform.SystemFiles;
 import io.coxswain.server.base.platform.SystemRandomness;
+import io.coxswain.server.base.tls.PlaintextCallers;
+import io.coxswain.server.base.tls.TlsContexts;
+import io.coxswain.server.base.tls.TlsSide;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.Disk;
 import io.coxswain.server.cluster.backup.EtcdDatabase;
+import io.coxswain.server.cluster.backup.SnapshotImport;
 import io.coxswain.server.cluster.bootstrap.EtcdConversion;
 import io.coxswain.server.cluster.bootstrap.EtcdDirectory;
+import io.coxswain.server.cluster.bootstrap.EtcdV2Keys;
 import io.coxswain.server.cluster.bootstrap.WalOwner;
-import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.statemachine.auth.JwtTokenProvider;
 import io.coxswain.server.statemachine.contract.Membership.Member;
 import io.coxswain.server.statemachine.membership.MemberList;
 import io.coxswain.server.storage.bbolt.MalformedFile;
@@ -29,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,14 +58,14 @@ final class EtcdStart implements EtcdDirectory.Converter {
   private long readBytes;
   private long reportedNanos = clock.nanoTime();
 
-  private EtcdStart(Path dataDir, NodeConfig config) {
+  private EtcdStart(Path dataDir, NodeConfig config, Function<Path, Disk> disks) {
     this.dataDir = dataDir;
     this.config = config;
-    this.data = new FileDisk(dataDir);
+    this.data = disks.apply(dataDir);
     this.walDir =
         config.walDir().isEmpty()
             ? Optional.empty()
-            : Optional.of(new FileDisk(Path.of(config.walDir())));
+            : Optional.of(disks.apply(Path.of(config.walDir())));
     this.directory = new EtcdDirectory(data, walDir);
   }
 
@@ -64,9 +74,41 @@ final class EtcdStart implements EtcdDirectory.Converter {
     Disk data = new FileDisk(dataDir);
     if (data.exists(DataLayout.ETCD_DATABASE) || data.exists(DataLayout.ETCD_FENCE)) {
       try (DataDirectoryLock _ = DataDirectoryLock.acquire(dataDir)) {
-        new EtcdStart(dataDir, config).run();
+        new EtcdStart(dataDir, config, FileDisk::new).run();
       }
     }
+  }
+
+  /// Runs the checks of a conversion without writing or locking anything, so etcd may be running.
+  ///
+  /// @throws StoreFault with the reason for which a conversion would fail
+  static SnapshotImport.Summary dryRun(Path dataDir, NodeConfig config) throws IOException {
+    return new EtcdStart(dataDir, config, path -> new LiveEtcdDisk(new FileDisk(path))).dryRun();
+  }
+
+  private SnapshotImport.Summary dryRun() throws IOException {
+    if (directory.lastSegment().isEmpty()) {
+      throw new StoreFault(
+          FaultCode.DATA_DIR_FOREIGN,
+          "There is nothing to convert in " + dataDir,
+          data.exists(DataLayout.CONVERTED)
+              ? "it is already converted"
+              : "etcd's database or WAL was not found",
+          "Run the check as etcd's user, with etcd's --data-dir and --wal-dir.");
+    }
+    requireSeparateWalDir();
+    requireUsableKeyFiles();
+    directory.requireMovable();
+    ReadOnlyLog log = readLog();
+    return withDatabaseFile(
+        log,
+        file -> {
+          var _ = StagingSpace.withSpaceCheck(file, data, "etcd's database");
+          EtcdDatabase database = new EtcdDatabase(file);
+          boolean ahead = database.appliedIndex() > log.recoveredLog().lastIndex();
+          long walEnd = (ahead ? readLog() : log).recoveredLog().lastIndex();
+          return prepareConversion(log, database).dryRun(conversionSettings(), walEnd);
+        });
   }
 
   private void run() throws IOException {
@@ -74,9 +116,27 @@ final class EtcdStart implements EtcdDirectory.Converter {
     if (directory.lastSegment().isPresent()) {
       requireEtcdStopped();
       requireSeparateWalDir();
+      requireUsableKeyFiles();
       LOG.atInfo()
           .addKeyValue("path", dataDir.resolve(directory.replace(this)).toString())
           .log("converted etcd's data directory; etcd's files are kept until you delete them");
+    }
+  }
+
+  /// Loads the TLS and JWT files, so that an unusable one is reported while etcd can still start.
+  private void requireUsableKeyFiles() {
+    requireUsableTlsFiles(TlsSide.PEERS, config.tls().peers());
+    if (config.urls().hasClientTls()) {
+      requireUsableTlsFiles(TlsSide.CLIENTS, config.tls().clients());
+    }
+    if (config.auth().tokens() instanceof TokenSettings.Jwt jwt) {
+      var _ = new JwtTokenProvider(jwt, new SystemFiles(), clock);
+    }
+  }
+
+  private void requireUsableTlsFiles(TlsSide side, TlsSettings tls) {
+    if (tls.own().isPresent() && tls.selfSigned().isEmpty()) {
+      var _ = new TlsContexts(side, tls, new SystemFiles(), clock, new PlaintextCallers(clock));
     }
   }
 
@@ -135,23 +195,54 @@ final class EtcdStart implements EtcdDirectory.Converter {
     Path path = dataDir.resolve(staged);
     Disk own = new FileDisk(path);
     Disk target = walDir.<Disk>map(wal -> new SplitDisk(own, wal)).orElse(own);
-    MemoryPlan memory = ProcessWorld.memoryPlan();
-    try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recoveredLog()));
-        RocksStateStores stores =
-            new RocksStateStores(path, MemoryBudget.of(memory.rocksBytes()))) {
-      LOG.atInfo().addKeyValue("bytes", file.size()).log("converting etcd's data directory");
-      Disk.File guarded = StagingSpace.withSpaceCheck(file, data, "etcd's database");
-      EtcdDatabase database = new EtcdDatabase(new ObservedFile(guarded, this::reportProgress));
-      requireOwnWal(log, database);
-      new EtcdConversion(log, database)
-          .run(
-              target,
-              stores,
-              new EtcdConversion.Settings(
-                  memory,
-                  MemberCore.configuredTiming(config.timing()),
-                  config.limits().maxLearners()));
-      new WalOwner(target).writeOwnerFiles(new SystemRandomness());
+    EtcdConversion.Settings settings = conversionSettings();
+    try (RocksStateStores stores =
+        new RocksStateStores(path, MemoryBudget.of(settings.memory().rocksBytes()))) {
+      var _ =
+          withDatabaseFile(
+              log,
+              file -> {
+                LOG.atInfo()
+                    .addKeyValue("bytes", file.size())
+                    .log("converting etcd's data directory");
+                Disk.File guarded = StagingSpace.withSpaceCheck(file, data, "etcd's database");
+                EtcdDatabase database =
+                    new EtcdDatabase(new ObservedFile(guarded, this::reportProgress));
+                prepareConversion(log, database).run(target, stores, settings);
+                return target;
+              });
+    }
+    new WalOwner(target).writeOwnerFiles(new SystemRandomness());
+  }
+
+  private EtcdConversion.Settings conversionSettings() {
+    return new EtcdConversion.Settings(
+        ProcessWorld.memoryPlan(),
+        MemberCore.configuredTiming(config.timing()),
+        config.limits().maxLearners());
+  }
+
+  private EtcdConversion prepareConversion(ReadOnlyLog log, EtcdDatabase database)
+      throws IOException {
+    requireOwnWal(log, database);
+    if (config.bootstrap().v2Enabled() && EtcdV2Keys.existIn(data, log)) {
+      throw new StoreFault(
+          FaultCode.DATA_DIR_FOREIGN,
+          "etcd's data directory %s cannot be converted".formatted(dataDir),
+          "--enable-v2 is set and clients have written v2 keys, which would be lost",
+          "Nothing was changed. Move those clients and their keys to v3, then remove --enable-v2.");
+    }
+    return new EtcdConversion(log, database);
+  }
+
+  private interface DatabaseTask<T> {
+    T run(Disk.File file) throws IOException;
+  }
+
+  /// Runs a task on the database that matches the WAL, and reports invalid data as a [StoreFault].
+  private <T> T withDatabaseFile(ReadOnlyLog log, DatabaseTask<T> task) throws IOException {
+    try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recoveredLog()))) {
+      return task.run(file);
     } catch (MalformedFile malformed) {
       throw conversionFault("its database is damaged: " + malformed.getMessage(), malformed);
     } catch (IllegalArgumentException unsupported) {

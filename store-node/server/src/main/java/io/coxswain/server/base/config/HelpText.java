@@ -22,6 +22,10 @@ public final class HelpText {
                 It uses --data-dir, --wal-dir, --name, --initial-cluster and --initial-cluster-token.
                 For --importing, --users and --stage, see docs/backup.md; for --standby, docs/standby.md.
 
+              coxswain-store check-swap [flags]
+                Check whether a member with these flags could replace etcd in its data directory.
+                It changes nothing, and etcd can keep running. See docs/migrate-from-etcd.md.
+
               coxswain-store diagnose --endpoints URL
                 Show the timeouts and the problems of a running cluster. See docs/diagnosis.md.
 

@@ -81,21 +81,55 @@ public final class EtcdConversion {
       return;
     }
     long term = appliedTerm();
-    MemberList members = members();
+    MemberList members = members(recovered.lastIndex());
     Restore.begin(target);
     try (StateStore store = stores.open(new StateDirectory(target).recoverCurrent(0))) {
       writeState(store, members, term, settings);
-      writeLog(
-          target,
-          members.toConfState(),
-          term,
-          new EtcdLogTranslator(
-              store,
-              new EtcdMembership(members, settings.learnersMax()),
-              settings.timing().electionNanos()));
+      writeLog(target, members.toConfState(), term, newTranslator(store, members, settings));
     }
     // The leader raises the feature level once every member reports this format.
     Restore.finish(target, FeatureLevel.HIGHEST);
+  }
+
+  /// Reads and validates everything that [#run] converts, and writes nothing.
+  ///
+  /// @param walEnd the WAL's last index after the database was opened; a running etcd keeps appending
+  /// @throws IllegalArgumentException as [#run] does
+  public SnapshotImport.Summary dryRun(Settings settings, long walEnd) throws IOException {
+    StateStore store = new DiscardingStateStore();
+    if (isRestored()) {
+      var _ = toRestoreRequest();
+    } else {
+      long term = appliedTerm();
+      MemberList members = members(walEnd);
+      EtcdLogTranslator translator = newTranslator(store, members, settings);
+      for (long next = members.index() + 1; next <= lastValidIndex(members.index(), term); ) {
+        for (Entry entry : etcdLog.read(next, BATCH_BYTES)) {
+          next = translator.translate(entry).index() + 1;
+        }
+      }
+    }
+    return importData(store, settings);
+  }
+
+  private static EtcdLogTranslator newTranslator(
+      StateStore store, MemberList members, Settings settings) throws IOException {
+    return new EtcdLogTranslator(
+        store,
+        new EtcdMembership(members, settings.learnersMax()),
+        settings.timing().electionNanos());
+  }
+
+  private SnapshotImport.Summary importData(StateStore store, Settings settings)
+      throws IOException {
+    return SnapshotImport.run(
+        database.newDataReader(), store, settings.memory(), EtcdLogTranslator::translate);
+  }
+
+  /// The last entry to convert. If the WAL disagrees with the database at the applied index, its
+  /// later entries are stale.
+  private long lastValidIndex(long applied, long term) {
+    return recovered.entries().termAt(applied) == term ? recovered.lastIndex() : applied;
   }
 
   /// Whether `etcdutl snapshot restore` created the directory, and etcd has not voted or written
@@ -141,14 +175,14 @@ public final class EtcdConversion {
         : database.appliedTerm();
   }
 
-  private MemberList members() throws IOException {
+  private MemberList members(long walEnd) throws IOException {
     MemberList stored = database.members();
     if (stored.index() == 0) {
       return MemberList.EMPTY;
     }
     LogSnapshot snapshot = recovered.snapshot();
     boolean snapshotHasMembers = snapshot.index() == 0 || !snapshot.voters().isEmpty();
-    boolean walIsComplete = stored.index() <= recovered.lastIndex();
+    boolean walIsComplete = stored.index() <= walEnd;
     if (database.isFrom36OrLater() && !(snapshotHasMembers && walIsComplete)) {
       return stored;
     }
@@ -167,9 +201,7 @@ public final class EtcdConversion {
 
   private void writeState(StateStore store, MemberList members, long term, Settings settings)
       throws IOException {
-    var _ =
-        SnapshotImport.run(
-            database.newDataReader(), store, settings.memory(), EtcdLogTranslator::translate);
+    var _ = importData(store, settings);
     AppliedMetadata empty = ReplicatedState.readAppliedMetadata(store, settings.timing());
     try (StateStore.Batch batch = store.newBatch()) {
       MetadataRecords.put(
@@ -191,8 +223,7 @@ public final class EtcdConversion {
   private void writeLog(Disk target, ConfState conf, long term, EtcdLogTranslator translator)
       throws IOException {
     long applied = conf.index();
-    // If the WAL disagrees with the database at the applied index, its later entries are stale.
-    long last = recovered.entries().termAt(applied) == term ? recovered.lastIndex() : applied;
+    long last = lastValidIndex(applied, term);
     try (WriteAheadLog log = WriteAheadLog.create(target, DataLayout.WAL, recovered.identity())) {
       log.appendSnapshot(new LogSnapshot(applied, term, conf.voters(), conf.learners()));
       for (long next = applied + 1; next <= last; ) {

@@ -104,7 +104,8 @@ public final class EtcdDirectory {
     return replacedPath(stage);
   }
 
-  private void requireMovable() throws IOException {
+  /// Fails if a mount point or a symbolic link keeps etcd's files from being moved aside.
+  public void requireMovable() throws IOException {
     Layouts.requireSwappable(data, FaultCode.DATA_DIR_FOREIGN, REFUSED);
     if (walDir.isPresent()) {
       for (String name : List.of(WAL_NAME, DataLayout.REPLACED)) {

@@ -107,6 +107,16 @@ public final class EtcdLogTranslator {
         && Request.parse(bytes, entry.index()).getHeader().getCoxswainMemberId() != 0;
   }
 
+  /// Whether an entry is a client's write through the v2 API, which keeps its keys below `/1/`.
+  public static boolean writesV2Key(Entry entry) {
+    if (!(entry.payload() instanceof Payload.Command(Bytes bytes)) || !isV2(bytes)) {
+      return false;
+    }
+    UnknownFieldSet fields = parseV2Request(bytes, entry.index());
+    return bytesField(fields, V2_METHOD).toStringUtf8().matches("PUT|POST")
+        && (bytesField(fields, V2_PATH).toStringUtf8() + "/").startsWith("/1/");
+  }
+
   /// Translates the next entry of the log.
   ///
   /// @throws IllegalArgumentException if it is not an entry of etcd 3.5 to 3.7
@@ -195,12 +205,7 @@ public final class EtcdLogTranslator {
   }
 
   private static Optional<InternalRaftRequest.Builder> translateV2Request(Bytes bytes, long index) {
-    UnknownFieldSet fields;
-    try {
-      fields = UnknownFieldSet.parseFrom(bytes.unwrap());
-    } catch (InvalidProtocolBufferException _) {
-      throw unsupportedEntryError(index);
-    }
+    UnknownFieldSet fields = parseV2Request(bytes, index);
     Matcher path = V2_ATTRIBUTES.matcher(bytesField(fields, V2_PATH).toStringUtf8());
     if (!path.matches() || !bytesField(fields, V2_METHOD).toStringUtf8().equals("PUT")) {
       return Optional.empty();
@@ -219,6 +224,14 @@ public final class EtcdLogTranslator {
                         Attributes.newBuilder()
                             .setName(member.name())
                             .addAllClientUrls(member.clientUrls()))));
+  }
+
+  private static UnknownFieldSet parseV2Request(Bytes bytes, long index) {
+    try {
+      return UnknownFieldSet.parseFrom(bytes.unwrap());
+    } catch (InvalidProtocolBufferException _) {
+      throw unsupportedEntryError(index);
+    }
   }
 
   private static ByteString bytesField(UnknownFieldSet fields, int number) {
