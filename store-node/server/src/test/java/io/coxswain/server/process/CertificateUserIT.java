@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.AuthDisableRequest;
 import io.coxswain.api.etcd.AuthEnableRequest;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.AuthUserAddRequest;
 import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
+import io.coxswain.api.etcd.AuthenticateRequest;
 import io.coxswain.api.etcd.ClusterGrpc;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.MemberListRequest;
@@ -84,6 +86,70 @@ class CertificateUserIT {
         unnamed.shutdownNow();
       }
     }
+  }
+
+  @Test
+  void aCertificateIsOptionalOnlyWhileAuthenticationIsEnabled() throws Exception {
+    TestCertificate authority = TestCertificate.writeAuthority(directory, "ca");
+    authority.issue(directory.resolve("server"), "secp384r1", "m1");
+    authority.issue(directory.resolve("root"), "RSA2048", "root");
+    TestCertificate.writeAuthority(directory, "other")
+        .issue(directory.resolve("untrusted"), "RSA2048", "root");
+    port = FreePorts.one();
+    try (SingleMember _ =
+        SingleMember.start(
+            directory,
+            "--listen-client-urls=https://127.0.0.1:" + port,
+            "--advertise-client-urls=https://127.0.0.1:" + port,
+            "--cert-file=" + directory.resolve("server.crt"),
+            "--key-file=" + directory.resolve("server.key"),
+            "--trusted-ca-file=" + directory.resolve("ca.crt"),
+            "--client-cert-auth",
+            "--client-cert-optional")) {
+      ManagedChannel root = connect("root");
+      ManagedChannel untrusted = connect("untrusted");
+      ManagedChannel early = connectWithoutCertificate();
+      ManagedChannel client = connectWithoutCertificate();
+      try {
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(early).put(PUT))
+            .hasMessageContaining("UNAVAILABLE");
+        AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(root);
+        enable(auth);
+        var _ =
+            auth.userAdd(AuthUserAddRequest.newBuilder().setName("app").setPassword("p").build());
+        assertThat(
+                AuthGrpc.newBlockingStub(client)
+                    .authenticate(
+                        AuthenticateRequest.newBuilder().setName("app").setPassword("p").build())
+                    .getToken())
+            .isNotEmpty();
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(client).put(PUT))
+            .hasMessageContaining("user name is empty");
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(untrusted).put(PUT))
+            .message()
+            .containsAnyOf("UNAVAILABLE", "user name is empty");
+
+        var _ = auth.authDisable(AuthDisableRequest.getDefaultInstance());
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(client).put(PUT))
+            .as("an open connection")
+            .hasMessageContaining("UNAVAILABLE");
+        assertThat(KVGrpc.newBlockingStub(root).put(PUT).getHeader().getRevision())
+            .as("the first write")
+            .isEqualTo(2);
+      } finally {
+        List.of(root, untrusted, early, client).forEach(ManagedChannel::shutdownNow);
+      }
+    }
+  }
+
+  private ManagedChannel connectWithoutCertificate() throws IOException {
+    return Grpc.newChannelBuilderForAddress(
+            "127.0.0.1",
+            port,
+            TlsChannelCredentials.newBuilder()
+                .trustManager(directory.resolve("ca.crt").toFile())
+                .build())
+        .build();
   }
 
   private void theOperatorIsKnownOverJson() throws Exception {

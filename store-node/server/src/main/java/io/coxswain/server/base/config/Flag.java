@@ -353,6 +353,12 @@ enum Flag {
       "full",
       "Role of this member in a cluster with sites: 'full', 'preferred' (leads while it is"
           + " healthy) or 'tie-breaker' (votes and stores all data, but serves no clients)."),
+  CLIENT_CERT_OPTIONAL(
+      Group.COXSWAIN,
+      Kind.BOOLEAN,
+      "false",
+      "While authentication is enabled, also admit clients without a certificate. They must log in"
+          + " with a password."),
   REDIRECT_CLIENTS(
       Group.COXSWAIN,
       Kind.BOOLEAN,

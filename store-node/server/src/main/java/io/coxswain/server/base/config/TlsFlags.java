@@ -80,7 +80,8 @@ final class TlsFlags {
         settings.list(CLIENT_CERT_ALLOWED_HOSTNAME),
         settings.list(Flag.CLIENT_CERT_ALLOWED_CN),
         settings.get(CLIENT_CRL_FILE),
-        protocols());
+        protocols(),
+        settings.isTrue(Flag.CLIENT_CERT_OPTIONAL));
   }
 
   TlsSettings readPeerSettings(List<URI> listening) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 /// @param allowedNames a caller's certificate must match one of these host names; empty allows any
 /// @param allowedCommonNames it must have one of these common names; empty allows any
 /// @param crlFile the certificate revocation list, or empty
+/// @param certificateOptional whether `demandsCertificate` is waived while authentication is enabled
 public record TlsSettings(
     Optional<KeyPair> own,
     Optional<SelfSigned> selfSigned,
@@ -23,10 +24,35 @@ public record TlsSettings(
     List<String> allowedNames,
     List<String> allowedCommonNames,
     String crlFile,
-    Protocols protocols) {
+    Protocols protocols,
+    boolean certificateOptional) {
   public TlsSettings {
     allowedNames = List.copyOf(allowedNames);
     allowedCommonNames = List.copyOf(allowedCommonNames);
+  }
+
+  /// Settings that never waive a required certificate.
+  public TlsSettings(
+      Optional<KeyPair> own,
+      Optional<SelfSigned> selfSigned,
+      Optional<KeyPair> calling,
+      String trustedCaFile,
+      boolean demandsCertificate,
+      List<String> allowedNames,
+      List<String> allowedCommonNames,
+      String crlFile,
+      Protocols protocols) {
+    this(
+        own,
+        selfSigned,
+        calling,
+        trustedCaFile,
+        demandsCertificate,
+        allowedNames,
+        allowedCommonNames,
+        crlFile,
+        protocols,
+        false);
   }
 
   /// The paths of a PEM certificate and its private key.

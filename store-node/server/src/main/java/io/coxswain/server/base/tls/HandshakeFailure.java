@@ -75,6 +75,13 @@ record HandshakeFailure(
         "connect with an https:// URL");
   }
 
+  static HandshakeFailure noCertificateWithoutAuth() {
+    return withoutCertificate(
+        Kind.NO_CERTIFICATE,
+        "the client presented no certificate, and authentication is off",
+        "enable authentication, or give the client a certificate");
+  }
+
   /// Whether a TLS error caused the failure, and not a network error or a member's shutdown.
   static boolean isCausedByTls(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()

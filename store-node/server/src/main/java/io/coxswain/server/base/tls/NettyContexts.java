@@ -53,13 +53,20 @@ record NettyContexts(
       TlsSettings settings, Material material, CertificateVerifier trust, String... protocols) {
     return SslContextBuilder.forServer(material.own().key(), material.own().chain())
         .trustManager(trust)
-        .clientAuth(settings.demandsCertificate() ? ClientAuth.REQUIRE : ClientAuth.NONE)
+        .clientAuth(clientAuth(settings))
         .applicationProtocolConfig(
             new ApplicationProtocolConfig(
                 Protocol.ALPN,
                 SelectorFailureBehavior.NO_ADVERTISE,
                 SelectedListenerFailureBehavior.ACCEPT,
                 protocols));
+  }
+
+  private static ClientAuth clientAuth(TlsSettings settings) {
+    if (!settings.demandsCertificate()) {
+      return ClientAuth.NONE;
+    }
+    return settings.certificateOptional() ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE;
   }
 
   private static SslContext build(

@@ -4,6 +4,7 @@ import io.coxswain.server.base.platform.OwnProcessFilter;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Whether a listen address accepts TLS, plaintext or both. It accepts both if it appears in an
@@ -12,16 +13,26 @@ import java.util.function.Function;
 /// @param tls the TLS contexts, or empty to disable TLS
 /// @param plain whether plaintext connections are served
 /// @param ownProcessOnly whether connections from other processes are closed unread
-public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean ownProcessOnly) {
+/// @param loginRequired whether the port currently authenticates its requests. Only then may a
+///     client omit an optional certificate.
+public record PortSecurity(
+    Optional<TlsContexts> tls,
+    boolean plain,
+    boolean ownProcessOnly,
+    BooleanSupplier loginRequired) {
   /// Plaintext only.
   public static final PortSecurity NONE = new PortSecurity(Optional.empty(), true);
 
   public PortSecurity(Optional<TlsContexts> tls, boolean plain) {
-    this(tls, plain, false);
+    this(tls, plain, false, () -> false);
   }
 
   public PortSecurity withOwnProcessOnly(boolean only) {
-    return new PortSecurity(tls, plain, only);
+    return new PortSecurity(tls, plain, only, loginRequired);
+  }
+
+  public PortSecurity withLoginRequired(BooleanSupplier required) {
+    return new PortSecurity(tls, plain, ownProcessOnly, required);
   }
 
   /// Returns the first handler for a new connection.
@@ -39,7 +50,8 @@ public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean own
   private ChannelHandler firstHandler(
       ChannelHandler next, Function<NettyContexts, SslContext> protocols) {
     ChannelHandler first =
-        tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, protocols, next))
+        tls.<ChannelHandler>map(
+                contexts -> new TlsDetector(contexts, plain, loginRequired, protocols, next))
             .orElse(next);
     return ownProcessOnly ? new OwnProcessFilter(first) : first;
   }

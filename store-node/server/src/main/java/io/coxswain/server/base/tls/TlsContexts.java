@@ -15,6 +15,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,6 +119,22 @@ public final class TlsContexts {
       providers.onHandshakeFailed(host, failure);
     }
     log.logIncoming(host, address, failure);
+  }
+
+  /// Whether a handshake succeeded only because the required client certificate is optional.
+  boolean lacksRequiredCertificate(SSLSession session) {
+    if (!settings.demandsCertificate() || !settings.certificateOptional()) {
+      return false;
+    }
+    try {
+      return session.getPeerCertificates().length == 0;
+    } catch (SSLPeerUnverifiedException none) {
+      return true;
+    }
+  }
+
+  void reportCertificateMissing(String host, String address) {
+    log.logIncoming(host, address, HandshakeFailure.noCertificateWithoutAuth());
   }
 
   void reportPlaintextRejected(String host, String address) {

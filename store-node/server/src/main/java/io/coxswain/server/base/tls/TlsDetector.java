@@ -10,10 +10,12 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
 
   private final TlsContexts contexts;
   private final boolean allowPlaintext;
+  private final BooleanSupplier loginRequired;
   private final Function<NettyContexts, SslContext> protocols;
   private final ChannelHandler next;
 
@@ -42,11 +45,13 @@ public final class TlsDetector extends ByteToMessageDecoder {
   TlsDetector(
       TlsContexts contexts,
       boolean allowPlaintext,
+      BooleanSupplier loginRequired,
       Function<NettyContexts, SslContext> protocols,
       ChannelHandler next) {
     this.protocols = protocols;
     this.contexts = contexts;
     this.allowPlaintext = allowPlaintext;
+    this.loginRequired = loginRequired;
     this.next = next;
   }
 
@@ -113,6 +118,21 @@ public final class TlsDetector extends ByteToMessageDecoder {
         : "unix";
   }
 
+  /// Closes a connection that has no client certificate if it sends data while authentication is
+  /// off, because nothing else would restrict its access.
+  private final class LoginGuard extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      if (loginRequired.getAsBoolean()) {
+        context.fireChannelRead(message);
+      } else {
+        ReferenceCountUtil.release(message);
+        contexts.reportCertificateMissing(hostOf(context), addressOf(context));
+        var _ = context.close();
+      }
+    }
+  }
+
   /// Waits for the end of the handshake.
   private final class Handshake extends ChannelInboundHandlerAdapter {
     @Override
@@ -120,6 +140,9 @@ public final class TlsDetector extends ByteToMessageDecoder {
       if (event instanceof SslHandshakeCompletionEvent end) {
         if (end.isSuccess()) {
           SSLSession session = context.pipeline().get(SslHandler.class).engine().getSession();
+          if (contexts.lacksRequiredCertificate(session)) {
+            context.pipeline().addBefore(context.name(), null, new LoginGuard());
+          }
           context.pipeline().replace(this, null, next);
           negotiation.fireSecured(context, session);
         } else {

@@ -65,6 +65,7 @@ public final class ClientGateway {
   private final ClientApi api;
   private final List<ServerServiceDefinition> services;
   private final PortLimits limits;
+  private final Users users;
   private final Server inProcess;
   private final ManagedChannel toServices;
   private final ExecutorService waiting;
@@ -96,7 +97,7 @@ public final class ClientGateway {
     String name = InProcessServerBuilder.generateName();
     toServices = channelTo(name);
     waiting = WaitingThreads.newExecutor();
-    Users users =
+    users =
         new AuthenticatedUsers(
             new Access(backend, loops), backend.authentication().byCertificate());
     InboundBudget inbound =
@@ -198,7 +199,7 @@ public final class ClientGateway {
     return open(
         address,
         true,
-        PortNegotiator.forAllProtocols(clientRouter, security, clientStreamingPaths()));
+        PortNegotiator.forAllProtocols(clientRouter, forClients(security), clientStreamingPaths()));
   }
 
   /// Opens a gRPC-only port, which is used for client URLs when `--listen-client-http-urls` is set.
@@ -208,7 +209,12 @@ public final class ClientGateway {
     return open(
         address,
         false,
-        PortNegotiator.forGrpcOnly(clientRouter.inboundBudget(), security, clientStreamingPaths()));
+        PortNegotiator.forGrpcOnly(
+            clientRouter.inboundBudget(), forClients(security), clientStreamingPaths()));
+  }
+
+  private PortSecurity forClients(PortSecurity security) {
+    return security.withLoginRequired(users::isAuthEnabled);
   }
 
   private Set<String> clientStreamingPaths() {
@@ -247,7 +253,7 @@ public final class ClientGateway {
   ///
   /// @throws IOException if the address cannot be bound
   public HttpPort openHttp(SocketAddress address, PortSecurity security) throws IOException {
-    return openHttp(address, clientRouter, security);
+    return openHttp(address, clientRouter, forClients(security));
   }
 
   /// Opens a port that serves only metrics and probes (`--listen-metrics-urls`). It needs no

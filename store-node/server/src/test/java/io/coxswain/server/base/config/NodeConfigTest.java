@@ -172,12 +172,14 @@ class NodeConfigTest {
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";
+      case CLIENT_CERT_OPTIONAL -> "true";
       case TAKE_STAGED -> "r1";
       case CONFIG_FILE -> "";
     };
   }
 
-  private static TlsSettings otherTls(List<String> names, List<String> commonNames) {
+  private static TlsSettings otherTls(
+      List<String> names, List<String> commonNames, boolean certificateOptional) {
     return new TlsSettings(
         Optional.of(new TlsSettings.KeyPair("/t/own.crt", "/t/own.key")),
         Optional.empty(),
@@ -188,7 +190,8 @@ class NodeConfigTest {
         commonNames,
         "/t/gone.crl",
         new TlsSettings.Protocols(
-            List.of("TLSv1.2"), List.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"), List.of()));
+            List.of("TLSv1.2"), List.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"), List.of()),
+        certificateOptional);
   }
 
   private static final NodeConfig ALL_OTHER =
@@ -234,8 +237,8 @@ class NodeConfigTest {
               WarmUpMode.OFF,
               false),
           new NodeConfig.Tls(
-              otherTls(List.of("a.example", "b.example"), List.of("c")),
-              otherTls(List.of(), List.of("n1", "n2"))),
+              otherTls(List.of("a.example", "b.example"), List.of("c"), true),
+              otherTls(List.of(), List.of("n1", "n2"), false)),
           new NodeConfig.Auth(
               new TokenSettings.Jwt("ES256", "/k.pub", "/k", Duration.ofMinutes(10)), 5, true),
           new NodeConfig.Logging(
