@@ -28,6 +28,31 @@ final class SecurityRows {
         accepted("two users", users("{name: a}, {name: b, login: Password, root: true}")),
         accepted("all rights", users("{name: a, permissions: [{prefix: '', access: Read}]}")),
         refused("users without TLS", "storage: {size: 1Gi}\nauth: {}", Messages.AUTH_NEEDS_TLS),
+        accepted(
+            "a password Secret",
+            users("{name: a, passwordSecretRef: {name: s}, secretTemplate: {labels: {a: b}}}")),
+        refused(
+            "optional certificates without users",
+            "storage: {size: 1Gi}\ntls: {clientCertificates: Optional}",
+            Messages.OPTIONAL_CERTIFICATES_NEED_AUTH),
+        accepted(
+            "a restricted load balancer",
+            service(
+                "type: LoadBalancer, nodePort: 32379, loadBalancerSourceRanges: [10.0.0.0/8],"
+                    + " advertisedAddresses: ['a.test:2379']")),
+        refused("a node port without a type", service("nodePort: 32379"), Messages.NODE_PORT_TYPE),
+        refused(
+            "source ranges for a node port",
+            service("type: NodePort, loadBalancerSourceRanges: [10.0.0.0/8]"),
+            Messages.SOURCE_RANGES_TYPE),
+        refused(
+            "a source range without a length",
+            service("type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.1]"),
+            Messages.SOURCE_RANGES),
+        refused(
+            "an advertised address without a port",
+            service("advertisedAddresses: [a.test]"),
+            Messages.ADVERTISED_ADDRESSES),
         refused("another root", users("{name: root}"), Messages.USER_ROOT),
         accepted(
             "all limits",
@@ -67,5 +92,9 @@ final class SecurityRows {
 
   private static String tls(String fields) {
     return "storage: {size: 1Gi}\ntls: {%s}".formatted(fields);
+  }
+
+  private static String service(String fields) {
+    return "storage: {size: 1Gi}\nclientService: {%s}".formatted(fields);
   }
 }

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -15,7 +19,8 @@ class UsersTest {
   private static final String SPEC =
       """
       storage: {size: 1Gi}
-      tls: {}
+      tls: {clientCertificates: Optional}
+      clientService: {type: NodePort, advertisedAddresses: ['shared.example.test:2379']}
       auth:
         users:
           - name: blue
@@ -23,6 +28,7 @@ class UsersTest {
             limits: {bytes: 1Mi, keys: 1}
           - name: green
             login: Password
+            secretTemplate: {annotations: {copy-to: shop}}
             permissions: [{prefix: green/}, {prefix: blue/, access: Read}]
             limits: {leases: 10, weight: 2}
       """;
@@ -69,6 +75,18 @@ class UsersTest {
       store.await("its user", UsersTest::isEnabled);
       assertThat(green.run("get", "green/a")).isEqualTo("green/a\n2\n");
 
+      assertThat(
+              kubernetes
+                  .secrets()
+                  .inNamespace(TestBed.NAMESPACE)
+                  .withName(NAME + "-user-green")
+                  .require()
+                  .getMetadata()
+                  .getAnnotations())
+          .containsEntry("copy-to", "shop");
+      assertThat(green.run("member", "list")).contains("https://shared.example.test:2379");
+      usesProvidedPasswords(kubernetes, store, green);
+
       store.patch(WITHOUT_GREEN);
       Await.until(
           "its end", StoreUnderTest.PATIENCE, () -> green(kubernetes), gone -> gone.isEmpty());
@@ -81,6 +99,49 @@ class UsersTest {
           .as("the patch also removed the limits")
           .isEqualTo("OK\n");
     }
+  }
+
+  private static void usesProvidedPasswords(
+      KubernetesClient kubernetes, StoreUnderTest store, EtcdctlPod green) {
+    var source =
+        kubernetes.resource(
+            new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(TestBed.NAMESPACE)
+                .withName("green-passwords")
+                .endMetadata()
+                .withStringData(Map.of("first", "first\n", "second", "second"))
+                .build());
+    source.create();
+    try {
+      for (String password : List.of("first", "second")) {
+        store.patch(
+            """
+            {"spec": {"auth": {"users": [
+              {"name": "blue", "permissions": [{"prefix": "blue/"}], "limits": {"keys": 1}},
+              {"name": "green", "permissions": [{"prefix": "green/"}],
+               "passwordSecretRef": {"name": "green-passwords", "key": "%s"}}]}}}
+            """
+                .formatted(password));
+        Await.until(
+            "the provided password",
+            StoreUnderTest.PATIENCE,
+            () -> green(kubernetes),
+            data -> base64(password).equals(data.get("password")));
+        assertThat(green(kubernetes))
+            .containsEntry("username", base64("green"))
+            .containsEntry(
+                "endpoint",
+                base64("https://%s-client.%s.svc:2379".formatted(NAME, TestBed.NAMESPACE)));
+        assertThat(green.run("get", "green/a")).isEqualTo("green/a\n2\n");
+      }
+    } finally {
+      source.delete();
+    }
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static boolean isEnabled(StoreClusterStatus status) {

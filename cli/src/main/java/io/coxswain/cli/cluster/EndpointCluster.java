@@ -81,16 +81,17 @@ public final class EndpointCluster implements Cluster {
       Optional<URI> url = given.get(i).url();
       replies.get(i).response().ifPresent(one -> reached.put(one.getIdentity().getMemberId(), url));
     }
-    return responses.stream()
-        .map(DescribeResponse::getMembership)
-        .max(Comparator.comparingLong(list -> list.getMembershipIndex()))
-        .orElseThrow()
-        .getMembersList()
-        .stream()
+    List<Member> listed =
+        responses.stream()
+            .map(DescribeResponse::getMembership)
+            .max(Comparator.comparingLong(list -> list.getMembershipIndex()))
+            .orElseThrow()
+            .getMembersList();
+    return listed.stream()
         .map(member ->
             new Address(
                 SiteLayout.nameOf(member),
-                reached.getOrDefault(member.getID(), advertisedUrl(member)),
+                reached.getOrDefault(member.getID(), advertisedUrl(member, listed)),
                 "it has not advertised a client URL, so it is a tie-breaker or has never started"))
         .sorted(Comparator.comparing(Address::member))
         .toList();
@@ -101,8 +102,14 @@ public final class EndpointCluster implements Cluster {
     return given;
   }
 
-  private static Optional<URI> advertisedUrl(Member member) {
-    return member.getClientURLsList().stream().flatMap(url -> parse(url).stream()).findFirst();
+  /// Prefers a URL that no other member advertises, because a load balancer may reach any member.
+  private static Optional<URI> advertisedUrl(Member member, List<Member> all) {
+    return member.getClientURLsList().stream()
+        .sorted(
+            Comparator.comparingLong(
+                url -> all.stream().filter(one -> one.getClientURLsList().contains(url)).count()))
+        .flatMap(url -> parse(url).stream())
+        .findFirst();
   }
 
   @Override

@@ -204,7 +204,7 @@ public final class KubernetesCluster implements Cluster {
     return listOrEmpty(
             () -> Stream.ofNullable(resourceClient(Secret.class).withName(name).get()).toList())
         .stream()
-        .map(secret -> SecretView.of(secret).data())
+        .map(secret -> SecretView.of(secret).utf8Data())
         .findFirst();
   }
 

@@ -1,6 +1,7 @@
 package io.coxswain.cli.report;
 
 import io.coxswain.client.report.Problem;
+import io.coxswain.crd.v1alpha1.ConnectionStatus;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sites null without sites
 /// @param backup null without Kubernetes
 /// @param standby null without `spec.standby`
+/// @param connection null without Kubernetes
 /// @param certificates the certificates, ordered by expiry
 /// @param operator null without Kubernetes
 /// @param problems the problems, with the harmful ones first
@@ -31,6 +33,7 @@ public record ClusterReport(
     @Nullable Space space,
     @Nullable Backup backup,
     @Nullable StandbyStatus standby,
+    @Nullable ConnectionStatus connection,
     List<Certificate> certificates,
     @Nullable Operator operator,
     List<Problem> problems) {

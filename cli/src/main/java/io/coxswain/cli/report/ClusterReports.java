@@ -48,6 +48,7 @@ public final class ClusterReports {
         space(facts).orElse(null),
         facts.condition("BackupReady").map(ready -> backup(facts, ready)).orElse(null),
         facts.status().standby(),
+        facts.status().connection(),
         certificates(facts),
         facts
             .condition("Progressing")

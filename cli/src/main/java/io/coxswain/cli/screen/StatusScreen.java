@@ -9,6 +9,7 @@ import io.coxswain.cli.report.ClusterReport.Timing;
 import io.coxswain.cli.report.SitesReport;
 import io.coxswain.cli.screen.Style.Tone;
 import io.coxswain.client.report.Problem;
+import io.coxswain.crd.v1alpha1.ConnectionStatus;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,7 @@ public final class StatusScreen {
     Optional<SitesReport> sites = Optional.ofNullable(report.sites());
     screen.text.append(sites.map(all -> SiteTable.render(all, style)).orElse("")).append('\n');
     screen.appendIdentity();
+    Optional.ofNullable(report.connection()).ifPresent(screen::appendConnection);
     sites.ifPresent(screen::appendSites);
     Optional.ofNullable(report.featureLevel()).ifPresent(screen::appendFeatureLevel);
     Optional.ofNullable(report.timing()).ifPresent(screen::appendTiming);
@@ -129,6 +131,18 @@ public final class StatusScreen {
           "id %s, term %d, version %s"
               .formatted(report.clusterId(), report.term(), String.join(" and ", versions)));
     }
+  }
+
+  private void appendConnection(ConnectionStatus connection) {
+    Optional.ofNullable(connection.endpoint())
+        .ifPresent(url -> appendLine("Endpoint", Tone.PLAIN, url));
+    Optional.ofNullable(connection.externalEndpoints())
+        .ifPresent(urls -> appendLine("External", Tone.PLAIN, String.join(", ", urls)));
+    Optional.ofNullable(connection.users())
+        .map(users ->
+            users.stream().map(ConnectionStatus.User::secretName).collect(Collectors.joining(", ")))
+        .or(() -> Optional.ofNullable(connection.clientSecretName()))
+        .ifPresent(secrets -> appendLine("Secrets", Tone.PLAIN, secrets));
   }
 
   private void appendSites(SitesReport sites) {

@@ -70,6 +70,16 @@ class StatusScreenTest {
   }
 
   @Test
+  void theEndpointAndTheSecretsAreShown() {
+    String resource =
+        RESOURCE
+            + "  connection: {endpoint: 'https://c:2379', users: [{name: a, secretName:"
+            + " c-user-a}]}\n";
+    assertThat(StatusScreen.renderStatus(report(List.of(), resource), Style.PLAIN))
+        .contains("Endpoint      https://c:2379", "Secrets       c-user-a");
+  }
+
+  @Test
   void aRemedyRunsInTheNamespaceOfTheCluster() {
     String failing =
         RESOURCE.replace("\"True\", reason: BackupCurrent", "\"False\", reason: BackupFailing");

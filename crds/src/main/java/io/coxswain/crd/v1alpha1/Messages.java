@@ -62,6 +62,20 @@ public final class Messages {
   public static final String AUTH_IN_STEPS =
       "enabling auth in one step would lock out clients: first set auth.enabled to false to create"
           + " the users and their Secrets, then set it to true after all clients use them";
+  public static final String OPTIONAL_CERTIFICATES_NEED_AUTH =
+      "tls.clientCertificates: Optional requires auth, because a client without a certificate must"
+          + " log in: set auth, or remove tls.clientCertificates";
+  public static final String NODE_PORT_TYPE =
+      "nodePort needs a Service with node ports: set clientService.type to NodePort or"
+          + " LoadBalancer";
+  public static final String SOURCE_RANGES_TYPE =
+      "loadBalancerSourceRanges restricts only a load balancer: set clientService.type to"
+          + " LoadBalancer, or use networkPolicy";
+  public static final String SOURCE_RANGES =
+      "each of loadBalancerSourceRanges must be a CIDR range, such as 192.0.2.0/24 or 192.0.2.1/32";
+  public static final String ADVERTISED_ADDRESSES =
+      "each of advertisedAddresses must be a DNS name or an IPv4 address with a port and no scheme,"
+          + " such as config.example.com:2379";
   public static final String USER_ROOT =
       "the user name root is reserved (its Secret is NAME-root): choose another name, and set root:"
           + " true to grant full access";

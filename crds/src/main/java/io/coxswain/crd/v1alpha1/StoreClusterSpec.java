@@ -39,6 +39,11 @@ import org.jspecify.annotations.Nullable;
     message = Messages.AUTH_NEEDS_TLS,
     fieldPath = ".auth")
 @ValidationRule(
+    value =
+        "has(self.auth) || !has(self.tls) || !has(self.tls.clientCertificates) ||"
+            + " self.tls.clientCertificates == 'Required'",
+    message = Messages.OPTIONAL_CERTIFICATES_NEED_AUTH)
+@ValidationRule(
     value = "!has(self.restore) || !has(self.__import__)",
     message = Messages.RESTORE_OR_IMPORT)
 @ValidationRule(
@@ -80,13 +85,17 @@ public record StoreClusterSpec(
                 + " up again. With site, it counts the members of this site and may be even.")
         @SpecReplicas
         @Default("3")
-        @Min(0) @Max(9) @Nullable Integer replicas,
+        @Min(0)
+        @Max(9)
+        @Nullable Integer replicas,
     @JsonPropertyDescription(
             "Store version, which is also the image tag unless image overrides it. A change causes"
                 + " a rolling update; docs/upgrade.md lists the allowed upgrades and rollbacks. If"
                 + " empty, the operator records its own version when it creates the cluster, so"
                 + " upgrading the operator does not upgrade the cluster.")
-        @Size(max = 64) @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$") @Nullable String version,
+        @Size(max = 64)
+        @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$")
+        @Nullable String version,
     @JsonPropertyDescription("The store's container image. A change causes a rolling update.")
         @Nullable ImageSpec image,
     @JsonPropertyDescription("The persistent volume of each member.") @Required StorageSpec storage,

@@ -2,6 +2,7 @@ package io.coxswain.crd.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
@@ -22,7 +23,8 @@ public record TlsSpec(
     @JsonPropertyDescription(
             "Additional DNS names or IPv4 addresses for the server certificate, such as those of a"
                 + " load balancer. In-cluster names are included automatically.")
-        @Size(max = 20) @ValidationRule(
+        @Size(max = 20)
+        @ValidationRule(
             value = "self.all(item, item.matches(r'" + HOST + "'))",
             message = Messages.TLS_HOSTS)
         @Nullable List<@Size(max = 253) String> hosts,
@@ -30,7 +32,8 @@ public record TlsSpec(
             "During CA rotation, how long the new CA is trusted before it signs certificates."
                 + " Clients that keep a copy of ca.crt must update it within this time. Default:"
                 + " 168h.")
-        @Size(max = 20) @ValidationRule(
+        @Size(max = 20)
+        @ValidationRule(
             value = "self.matches('" + TimePatterns.TRUST_DELAY + "')",
             message = Messages.TRUST_DELAY)
         @Nullable String authorityTrustDelay,
@@ -46,10 +49,33 @@ public record TlsSpec(
             "A Secret in this namespace whose ca.crt holds additional CAs to trust for client"
                 + " certificates. A certificate's common name is its user name, so anyone who can"
                 + " obtain a certificate for root from these CAs has full access.")
-        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String clientCASecretName)
+        @Size(max = 253)
+        @Pattern(CertificateSourceSpec.OBJECT_NAME)
+        @Nullable String clientCASecretName,
+    @JsonPropertyDescription(
+            "Whether clients must present a certificate. Optional admits clients with only a"
+                + " password while authentication is enabled; it needs spec.auth and version 0.4. A"
+                + " change causes a rolling restart. Default: Required.")
+        @Nullable ClientCertificates clientCertificates,
+    @JsonPropertyDescription("Labels and annotations for the Secret NAME-client-tls.")
+        @Nullable SecretTemplateSpec clientSecretTemplate)
     implements TlsSpecBuilder.With {
   private static final String LABEL = "[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?";
+  private static final String PORT =
+      "([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])";
   private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+
+  /// A DNS name or an IPv4 address, followed by a port.
+  static final String HOST_AND_PORT =
+      "^(("
+          + LABEL
+          + "\\.)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|("
+          + BYTE
+          + "\\.){3}"
+          + BYTE
+          + "):"
+          + PORT
+          + "$";
 
   /// A DNS name, perhaps with `*` for its first part, or an IPv4 address.
   static final String HOST =
@@ -63,6 +89,29 @@ public record TlsSpec(
 
   /// The defaults, equivalent to `tls: {}`.
   public static final TlsSpec STANDARD = TlsSpecBuilder.builder().build();
+
+  /// Settings that require client certificates and have no Secret template.
+  ///
+  /// @deprecated Use [TlsSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public TlsSpec(
+      @Nullable Boolean allowPlaintext,
+      @Nullable List<String> hosts,
+      @Nullable String authorityTrustDelay,
+      @Nullable CertificateSourceSpec server,
+      @Nullable CertificateSourceSpec peer,
+      @Nullable String clientCASecretName) {
+    this(allowPlaintext, hosts, authorityTrustDelay, server, peer, clientCASecretName, null, null);
+  }
+
+  /// Whether clients must present a certificate.
+  public enum ClientCertificates {
+    @JsonProperty("Required")
+    REQUIRED,
+    @JsonProperty("Optional")
+    OPTIONAL
+  }
 
   /// Whether plaintext connections are also accepted.
   public boolean plaintextAllowed() {

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 public record UserSpec(
     @JsonPropertyDescription("User name.")
         @Required
-        @Size(min = 1, max = 40) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String name,
+        @Size(min = 1, max = 40)
+        @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+        String name,
     @JsonPropertyDescription(
             "Authentication method. Certificate: the client certificate in the user's Secret"
                 + " identifies the user. Password: the Secret also holds username and password, for"
@@ -38,12 +40,21 @@ public record UserSpec(
     @JsonPropertyDescription("Whether the user has etcd's root role, which grants full access.")
         @Nullable Boolean root,
     @JsonPropertyDescription("The keys that the user may read or write. Default: none.")
-        @Size(max = 32) @Nullable List<PermissionSpec> permissions,
+        @Size(max = 32)
+        @Nullable List<PermissionSpec> permissions,
     @JsonPropertyDescription(
             "Resource limits and scheduling weight of the user."
                 + " Requires feature level 2. Changes apply without a restart. See"
                 + " docs/tenants.md.")
-        @Nullable LimitsSpec limits)
+        @Nullable LimitsSpec limits,
+    @JsonPropertyDescription(
+            "A Secret in this namespace with the user's password. The user then logs in with"
+                + " exactly its name, and login is ignored.")
+        @Nullable PasswordSecretRef passwordSecretRef,
+    @JsonPropertyDescription(
+            "Labels and annotations for the user's Secret, for example for a tool that copies it to"
+                + " other namespaces.")
+        @Nullable SecretTemplateSpec secretTemplate)
     implements UserSpecBuilder.With {
   /// The name of etcd's root user and root role.
   public static final String ROOT = "root";
@@ -62,7 +73,44 @@ public record UserSpec(
       @Nullable Login login,
       @Nullable Boolean root,
       @Nullable List<PermissionSpec> permissions) {
-    this(name, login, root, permissions, null);
+    this(name, login, root, permissions, null, null, null);
+  }
+
+  /// A user without a password Secret or a Secret template.
+  ///
+  /// @deprecated Use [UserSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public UserSpec(
+      String name,
+      @Nullable Login login,
+      @Nullable Boolean root,
+      @Nullable List<PermissionSpec> permissions,
+      @Nullable LimitsSpec limits) {
+    this(name, login, root, permissions, limits, null, null);
+  }
+
+  /// The key of a Secret that holds a password.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
+  public record PasswordSecretRef(
+      @JsonPropertyDescription("Name of the Secret.")
+          @Required
+          @Size(max = 253)
+          @Pattern(CertificateSourceSpec.OBJECT_NAME)
+          String name,
+      @JsonPropertyDescription(
+              "Key of the password, which has 1 to 72 bytes of UTF-8. Trailing line breaks are"
+                  + " ignored.")
+          @Default("password")
+          @Size(min = 1, max = 253)
+          @Nullable String key)
+      implements UserSpecPasswordSecretRefBuilder.With {
+    /// The key, with the schema's default filled in.
+    public String wantedKey() {
+      return key == null ? "password" : key;
+    }
   }
 
   /// A user's authentication method.
@@ -91,8 +139,10 @@ public record UserSpec(
   public record PermissionSpec(
       @JsonPropertyDescription(
               "Grants access to all keys with this prefix. An empty prefix ('') matches all keys.")
-          @Size(max = 1024) @Nullable String prefix,
-      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024) @Nullable String key,
+          @Size(max = 1024)
+          @Nullable String prefix,
+      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024)
+          @Nullable String key,
       @JsonPropertyDescription("The access to grant. Default: ReadWrite.") @Default("ReadWrite")
           @Nullable Access access)
       implements UserSpecPermissionSpecBuilder.With {
@@ -104,7 +154,7 @@ public record UserSpec(
 
   /// Whether the user logs in with a password.
   public boolean hasPassword() {
-    return login == Login.PASSWORD;
+    return login == Login.PASSWORD || passwordSecretRef != null;
   }
 
   /// Whether the user has the root role.

@@ -2,6 +2,7 @@ package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.ClientServiceSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 /// A client Service that accepts plaintext connections from outside Kubernetes.
 ///
 /// @param type `LoadBalancer` or `NodePort`
-/// @param unrestricted whether the Service is a load balancer that neither a NetworkPolicy nor an
+/// @param unrestricted whether the Service is a load balancer that no NetworkPolicy, source range or
 ///     annotation shields from the internet
 public record PlaintextExposure(String type, boolean unrestricted) {
   private static final String LOAD_BALANCER = "LoadBalancer";
@@ -22,8 +23,14 @@ public record PlaintextExposure(String type, boolean unrestricted) {
     if (spec.tls() != null || !(LOAD_BALANCER.equals(type) || "NodePort".equals(type))) {
       return Optional.empty();
     }
-    boolean restricted = spec.wantedNetworkPolicy().wanted() || isInternal(service);
+    boolean restricted =
+        spec.wantedNetworkPolicy().wanted() || isInternal(service) || hasSourceRanges(service);
     return Optional.of(new PlaintextExposure(type, type.equals(LOAD_BALANCER) && !restricted));
+  }
+
+  private static boolean hasSourceRanges(ClientServiceSpec service) {
+    List<String> ranges = Objects.requireNonNullElse(service.loadBalancerSourceRanges(), List.of());
+    return !ranges.isEmpty() && ranges.stream().noneMatch(range -> range.endsWith("/0"));
   }
 
   /// Whether an annotation makes the load balancer internal or limits its source ranges. Each cloud

@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.view.ClientAddresses;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.Plane;
@@ -42,6 +43,13 @@ public record CertificateProfile(List<String> hosts, List<String> required, Set<
     serviceNames(names, names.clientService()).forEach(hosts::add);
     hosts.addAll(members);
     Optional.ofNullable(view.spec().tls()).map(TlsSpec::wantedHosts).ifPresent(hosts::addAll);
+    // Request only names from the spec from an external issuer. Its policy may reject the load
+    // balancer's address, which would stop all renewals.
+    List<String> external =
+        plane.source(view.spec()).isPresent()
+            ? view.spec().wantedClientService().wantedAdvertisedAddresses()
+            : ClientAddresses.external(view);
+    external.stream().map(ClientAddresses::hostOf).forEach(hosts::add);
     return new CertificateProfile(
         hosts.stream().distinct().toList(),
         List.of(names.clientHost(), names.host("*")),

@@ -8,7 +8,10 @@ import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.assess.Durations;
 import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.assess.SiteOwner;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.user.Logins;
+import io.coxswain.operator.view.ClientAddresses;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
@@ -122,6 +125,14 @@ public final class Certificates {
           });
     }
     desired.replaceAll((name, content) -> SiteTrust.withRemoteCas(view, name, content));
+    desired.put(
+        names.clientCaSecret(),
+        SigningBundle.addTo(
+            clientCa,
+            existingSecret(names.clientCaSecret()),
+            Optional.ofNullable(desired.get(names.clientSecret()))
+                .or(() -> existingSecret(names.clientSecret())),
+            clientCa.isTrustEstablished(trustDelay, view.now())));
     return desired;
   }
 
@@ -193,26 +204,30 @@ public final class Certificates {
   /// @param issuers the CAs of the members' server certificate, as PEM
   private void putClientSecrets(Map<String, SecretView> desired, String issuers) {
     ClusterNames names = view.names();
+    Map<String, String> endpoint = ClientAddresses.secretEntries(names);
     desired.put(
         names.clientSecret(),
-        clientSecret(names.clientSecret(), anonymousSubject(), issuers, Map.of()));
+        clientSecret(names.clientSecret(), anonymousSubject(), issuers, endpoint));
     desired.put(
         names.operatorSecret(),
         clientSecret(names.operatorSecret(), "CN=" + UserSpec.ROOT, issuers, Map.of()));
+    boolean managedElsewhere = Standbys.inheritsUsers(view) || !SiteOwner.isThisSite(view);
     for (UserSpec user : view.spec().wantedUsers()) {
       String secret = names.userSecret(user.name());
       String subject = user.hasPassword() ? anonymousSubject() : "CN=" + user.name();
-      Logins.secretEntries(view, user)
-          .ifPresent(login -> desired.put(secret, clientSecret(secret, subject, issuers, login)));
+      Logins.secretEntries(view, user, managedElsewhere)
+          .map(login -> new SecretView(login).with(endpoint).data())
+          .ifPresent(
+              entries -> desired.put(secret, clientSecret(secret, subject, issuers, entries)));
     }
   }
 
   private SecretView clientSecret(
-      String secret, String subject, String issuers, Map<String, String> login) {
+      String secret, String subject, String issuers, Map<String, String> entries) {
     return assembleSecret(
         keepOrIssue(secret, clientCa, template(subject, List.of(), Set.of(Usage.CLIENT))),
         issuers,
-        login);
+        entries);
   }
 
   /// A subject without a common name. The store would treat a common name as a username, and reject

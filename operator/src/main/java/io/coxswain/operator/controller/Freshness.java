@@ -25,8 +25,8 @@ final class Freshness {
   /// starting together would starve the rest.
   private static final Duration WAITING_TTL = Duration.ofSeconds(10);
 
-  /// The cache TTL of an idle cluster with external certificates. It is short because they can be
-  /// renewed at any time, and Secrets are not watched.
+  /// The cache TTL of an idle cluster with external certificates or passwords. It is short because
+  /// they can change at any time, and Secrets are not watched.
   private static final Duration EXTERNAL_CERTIFICATES_TTL = Duration.ofMinutes(2);
 
   private Freshness() {}

@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -34,6 +35,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Converts Kubernetes objects to views, which hold only the fields that planning needs.
 final class Views {
@@ -120,7 +122,18 @@ final class Views {
         owner(object).or(() -> retainedSecretOwnerUid(object)),
         isOrphan(names, object.getMetadata()),
         mapValue(object.getMetadata().getAnnotations(), hashAnnotation),
-        arguments(object));
+        arguments(object),
+        object instanceof Service service ? loadBalancerHosts(service) : List.of());
+  }
+
+  private static List<String> loadBalancerHosts(Service service) {
+    return Stream.ofNullable(service.getStatus())
+        .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
+        .flatMap(balancer -> balancer.getIngress().stream())
+        .flatMap(ingress -> Stream.of(ingress.getHostname(), ingress.getIp()))
+        .filter(host -> host != null && !host.isEmpty())
+        .sorted()
+        .toList();
   }
 
   /// The `minAvailable` of the PDB among these objects; empty until the PDB's status is up to date.

@@ -9,10 +9,12 @@ import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.user.ProvidedPasswords;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /// Creates, updates and deletes store users to match the spec, one at a time.
@@ -33,10 +35,15 @@ final class ManageUsers implements Rule {
             .map(Step.ChangeUsers::new)
             .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
             .map(step -> new Decision.Act(step, Reason.CHANGING_USERS, step.task().text()));
-    return next.or(() -> plan.flatMap(ManageUsers::blocker));
+    return next.or(() -> plan.flatMap(found -> blocker(view, found)));
   }
 
-  private static Optional<Decision> blocker(UserPlan plan) {
+  private static Optional<Decision> blocker(ClusterView view, UserPlan plan) {
+    List<String> unusable = ProvidedPasswords.problems(view);
+    if (!unusable.isEmpty()) {
+      return Optional.of(
+          new Decision.Blocked(Reason.PASSWORD_SECRET_UNUSABLE, String.join("; ", unusable)));
+    }
     if (!plan.awaited().isEmpty()) {
       return Optional.of(
           new Decision.Wait(

@@ -1,14 +1,19 @@
 package io.coxswain.operator.resource;
 
+import io.coxswain.crd.v1alpha1.SecretTemplateSpec;
+import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -56,9 +61,31 @@ final class Secrets {
                 entry,
                 Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.ISO_8859_1))));
     return new SecretBuilder()
-        .withMetadata(Ownership.retainedMetadata(view, name))
+        .withMetadata(metadata(view, name))
         .withType("kubernetes.io/tls")
         .withData(data)
         .build();
+  }
+
+  private static ObjectMeta metadata(ClusterView view, String name) {
+    ObjectMeta own = Ownership.retainedMetadata(view, name);
+    return template(view, name)
+        .map(template ->
+            own.edit()
+                .addToLabels(template.labels())
+                .addToLabels(own.getLabels())
+                .addToAnnotations(template.annotations())
+                .build())
+        .orElse(own);
+  }
+
+  private static Optional<SecretTemplateSpec> template(ClusterView view, String name) {
+    if (name.equals(view.names().clientSecret())) {
+      return Optional.ofNullable(view.spec().tls()).map(TlsSpec::clientSecretTemplate);
+    }
+    return view.spec().wantedUsers().stream()
+        .filter(user -> view.names().userSecret(user.name()).equals(name))
+        .findFirst()
+        .map(UserSpec::secretTemplate);
   }
 }

@@ -35,7 +35,8 @@ final class Services {
         .withIpFamilyPolicy(wanted.ipFamilyPolicy())
         .withIpFamilies(wanted.ipFamilies())
         .withSelector(view.names().selector())
-        .withPorts(CLIENT)
+        .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())
+        .withPorts(CLIENT.edit().withNodePort(wanted.nodePort()).build())
         .endSpec()
         .build();
   }

@@ -14,12 +14,18 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A member's ports, with the flags and certificate mounts that they need.
 ///
 /// @param transport the connections that the ports accept
-record StorePorts(ClusterNames names, Transport transport, String peerCertificateName) {
+/// @param advertisedAddresses the external addresses that each member advertises besides its own
+record StorePorts(
+    ClusterNames names,
+    Transport transport,
+    String peerCertificateName,
+    List<String> advertisedAddresses) {
   private static final String SERVER = "server-tls";
   private static final String PEER = "peer-tls";
   static final String MOUNTS = "/etc/coxswain/";
@@ -29,7 +35,10 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
 
   static StorePorts of(ClusterView view) {
     return new StorePorts(
-        view.names(), Encryption.nextPodTransport(view), SiteUrls.certificateName(view));
+        view.names(),
+        Encryption.nextPodTransport(view),
+        SiteUrls.certificateName(view),
+        view.spec().wantedClientService().wantedAdvertisedAddresses());
   }
 
   /// The listen, advertise and TLS flags, which are the same as etcd's.
@@ -44,10 +53,13 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     }
     // Advertise http while it is accepted, because clients that sync endpoints may not have TLS
     // yet.
+    String scheme = transport.acceptsPlaintext() ? "http://" : "https://";
     arguments.add(
-        "--advertise-client-urls=%s://%s:%d"
-            .formatted(
-                transport.acceptsPlaintext() ? "http" : "https", host, ClusterNames.CLIENT_PORT));
+        Stream.concat(
+                Stream.of(host + ":" + ClusterNames.CLIENT_PORT), advertisedAddresses.stream())
+            .distinct()
+            .map(scheme::concat)
+            .collect(Collectors.joining(",", "--advertise-client-urls=", "")));
     if (transport.acceptsTls()) {
       arguments.addAll(tlsFlags("", SERVER));
       arguments.addAll(tlsFlags("peer-", PEER));

@@ -6,6 +6,7 @@ import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.user.InheritedUsers;
+import io.coxswain.operator.user.ProvidedPasswords;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.user.UserPlan.Task;
 import io.coxswain.operator.view.ClusterView;
@@ -28,6 +29,11 @@ final class AuthReadyCheck implements ConditionCheck {
     AuthSpec auth = view.spec().auth();
     Optional<AuthState> store = view.lastKnownAuth();
     boolean enabled = store.filter(seen -> seen.summary().enabled()).isPresent();
+    // A standby also reports this, because it needs the passwords after a promotion.
+    List<String> unusable = ProvidedPasswords.problems(view);
+    if (!unusable.isEmpty() && SiteOwner.isThisSite(view)) {
+      return Finding.ofFalse(Reason.PASSWORD_SECRET_UNUSABLE, String.join("; ", unusable));
+    }
     if (enabled && Standbys.inheritsUsers(view)) {
       return Finding.ofTrue(
           Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");

@@ -81,6 +81,7 @@ public final class StatusAssembler {
         .imported(Imports.status(view))
         .standby(StandbyStatuses.of(view))
         .sites(SitesStatuses.of(view))
+        .connection(ConnectionStatuses.of(view))
         .build();
   }
 

@@ -1,11 +1,14 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.membership.LastKnownList;
 import io.coxswain.operator.assess.rollout.NewerFormat;
+import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.PreviousCondition;
 import io.coxswain.operator.event.Reason;
@@ -77,6 +80,7 @@ final class Summary {
           Reason.RESTORED,
           Reason.SITE_SPEC_DIFFERS,
           Reason.USERS_INHERITED,
+          Reason.PASSWORD_SECRET_UNUSABLE,
           Reason.TAKEOVER_BLOCKED,
           Reason.LIMITS_PENDING);
 
@@ -222,7 +226,35 @@ final class Summary {
         .findFirst()
         .map(this::explainPendingVolumes)
         .or(() -> isStillApplyingSpec() ? Optional.of(decisionFinding()) : Optional.empty())
-        .or(this::checkMissingMembers);
+        .or(this::checkMissingMembers)
+        .or(this::checkPendingUsers);
+  }
+
+  /// Keeps a cluster from becoming ready before its users exist and authentication is as the spec
+  /// says. A cluster that is ready stays so while its users are unknown, as during an election.
+  private Optional<Finding> checkPendingUsers() {
+    AuthSpec auth = view.spec().auth();
+    if (auth == null
+        || view.spec().hibernates()
+        || Standbys.inheritsUsers(view)
+        || Imports.isImporting(view)
+        || PreviousCondition.of(view, "Ready").hasStatus("True")) {
+      return Optional.empty();
+    }
+    Finding users = finding("AuthReady");
+    boolean pending =
+        switch (users.reason()) {
+          case USERS_PENDING, USER_EXISTS, PASSWORD_SECRET_UNUSABLE -> true;
+          // Wait for the owner site only if its spec agrees with this one.
+          case NO_AUTH ->
+              auth.judgesCallers()
+                  && findings.values().stream()
+                      .noneMatch(one -> one.reason() == Reason.SITE_SPEC_DIFFERS);
+          default -> false;
+        };
+    return pending
+        ? Optional.of(Finding.ofFalse(Reason.CHANGING_USERS, users.message()))
+        : Optional.empty();
   }
 
   /// Reports an unbound PVC under the reason of the change in progress, because a new member's PVC

@@ -27,6 +27,15 @@ public sealed interface AuthChange {
     }
   }
 
+  /// Replaces a user's password, which invalidates its tokens.
+  record ChangePassword(String user, String password) implements AuthChange {
+    /// Omits the password.
+    @Override
+    public String toString() {
+      return "ChangePassword " + user;
+    }
+  }
+
   /// Deletes a user.
   record DeleteUser(String user) implements AuthChange {}
 

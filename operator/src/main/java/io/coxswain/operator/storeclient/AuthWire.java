@@ -13,6 +13,7 @@ import io.coxswain.api.etcd.AuthRoleDeleteRequest;
 import io.coxswain.api.etcd.AuthRoleGrantPermissionRequest;
 import io.coxswain.api.etcd.AuthRoleRevokePermissionRequest;
 import io.coxswain.api.etcd.AuthUserAddRequest;
+import io.coxswain.api.etcd.AuthUserChangePasswordRequest;
 import io.coxswain.api.etcd.AuthUserDeleteRequest;
 import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
 import io.coxswain.api.etcd.AuthUserRevokeRoleRequest;
@@ -85,6 +86,13 @@ final class AuthWire {
                   .build());
       case AuthChange.AddUser(String user, Optional<String> password) ->
           new Call<>(AuthGrpc.getUserAddMethod(), addUserRequest(user, password));
+      case AuthChange.ChangePassword(String user, String password) ->
+          new Call<>(
+              AuthGrpc.getUserChangePasswordMethod(),
+              AuthUserChangePasswordRequest.newBuilder()
+                  .setName(user)
+                  .setPassword(password)
+                  .build());
       case AuthChange.DeleteUser(String user) ->
           new Call<>(
               AuthGrpc.getUserDeleteMethod(),

@@ -67,6 +67,8 @@ public final class InheritedUsers {
       } else if (changesLogin(user.get(), store)) {
         differences.add(
             "user %s would change between a password and a certificate".formatted(name));
+      } else if (user.get().passwordSecretRef() == null && hasOnlyProvidedPassword(name, store)) {
+        differences.add("user %s lacks passwordSecretRef".formatted(name));
       }
     }
     return differences;
@@ -86,6 +88,11 @@ public final class InheritedUsers {
         && (!keepsAll
             || logins(user, store).stream()
                 .anyMatch(login -> login.roles().contains(UserSpec.ROOT)));
+  }
+
+  private static boolean hasOnlyProvidedPassword(String user, AuthState store) {
+    return !PasswordMarker.stored(store, user).isEmpty()
+        && UserComparison.usernames(store, user).allMatch(user::equals);
   }
 
   private static boolean changesLogin(UserSpec user, AuthState store) {

@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.storeclient.Credentials;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,8 +13,8 @@ import java.util.Optional;
 /// Determines the credentials of the users in the spec. A user is created in the store before its
 /// Secret, so that a Secret works as soon as it exists.
 public final class Logins {
-  private static final String USERNAME = "username";
-  private static final String PASSWORD = "password";
+  static final String USERNAME = "username";
+  static final String PASSWORD = "password";
 
   private Logins() {}
 
@@ -22,7 +23,7 @@ public final class Logins {
   public static Map<String, Credentials> pendingCredentials(ClusterView view) {
     Map<String, Credentials> all = new HashMap<>();
     view.spec().wantedUsers().stream()
-        .filter(UserSpec::hasPassword)
+        .filter(user -> user.hasPassword() && user.passwordSecretRef() == null)
         .filter(user -> fromSecret(view, user).isEmpty())
         .forEach(user ->
             all.put(user.name(), fromMemory(view, user).orElseGet(() -> generate(view, user))));
@@ -46,7 +47,7 @@ public final class Logins {
   }
 
   /// The user's Secret, or empty if it is missing or the cluster does not own it.
-  static Optional<SecretView> secret(ClusterView view, UserSpec user) {
+  public static Optional<SecretView> secret(ClusterView view, UserSpec user) {
     String name = view.names().userSecret(user.name());
     return Optional.ofNullable(view.secrets().get(name))
         .filter(_ ->
@@ -68,12 +69,29 @@ public final class Logins {
 
   /// Whether the user's Secret exists and, for a password user, holds valid credentials.
   static boolean isSecretReady(ClusterView view, UserSpec user) {
+    if (user.passwordSecretRef() != null) {
+      return storedEntries(view, user)
+          .equals(
+              ProvidedPasswords.of(view, user).map(password -> providedEntries(user, password)));
+    }
     return user.hasPassword() ? fromSecret(view, user).isPresent() : secret(view, user).isPresent();
   }
 
-  /// The entries of a user's Secret other than the certificate. The Optional is empty until the
+  /// The login entries of a user's Secret. The Optional is empty until the
   /// user exists in the store.
-  public static Optional<Map<String, String>> secretEntries(ClusterView view, UserSpec user) {
+  ///
+  /// @param managedElsewhere whether the operator of another site or of the primary sets passwords
+  public static Optional<Map<String, String>> secretEntries(
+      ClusterView view, UserSpec user, boolean managedElsewhere) {
+    if (user.passwordSecretRef() != null) {
+      return ProvidedPasswords.of(view, user)
+          .filter(password ->
+              managedElsewhere
+                  ? hasAnyProvidedPassword(view, user)
+                  : storeHasPassword(view, user, password))
+          .map(password -> providedEntries(user, password))
+          .or(() -> storedEntries(view, user));
+    }
     if (!user.hasPassword()) {
       return secret(view, user).isPresent() || existsInStore(view, user.name())
           ? Optional.of(Map.of())
@@ -82,6 +100,37 @@ public final class Logins {
     return fromSecret(view, user)
         .or(() -> fromMemory(view, user).filter(found -> existsInStore(view, found.username())))
         .map(found -> Map.of(USERNAME, found.username(), PASSWORD, found.password()));
+  }
+
+  private static Map<String, String> providedEntries(UserSpec user, String password) {
+    // A SecretView holds one character for each byte.
+    return Map.of(
+        USERNAME,
+        user.name(),
+        PASSWORD,
+        new String(password.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+  }
+
+  private static Optional<Map<String, String>> storedEntries(ClusterView view, UserSpec user) {
+    return secret(view, user)
+        .filter(found -> found.data().containsKey(PASSWORD))
+        .map(found -> Map.of(USERNAME, found.entry(USERNAME), PASSWORD, found.entry(PASSWORD)));
+  }
+
+  private static boolean storeHasPassword(ClusterView view, UserSpec user, String password) {
+    return view.lastKnownAuth()
+        .flatMap(store ->
+            PasswordMarker.forPassword(view, store, user.name(), password)
+                .filter(marker -> marker.isGranted(store)))
+        .isPresent();
+  }
+
+  private static boolean hasAnyProvidedPassword(ClusterView view, UserSpec user) {
+    return view.lastKnownAuth()
+        .filter(store ->
+            PasswordMarker.stored(store, user.name()).stream()
+                .anyMatch(marker -> marker.isGranted(store)))
+        .isPresent();
   }
 
   private static boolean existsInStore(ClusterView view, String username) {

@@ -45,20 +45,37 @@ final class UserComparison {
   ///
   /// @param password empty if the client presents a certificate
   /// @param since when the password or certificate was created
-  private record Login(String username, Optional<String> password, Instant since) {}
+  /// @param marker present if the password is provided rather than generated
+  private record Login(
+      String username, Optional<String> password, Instant since, Optional<PasswordMarker> marker) {}
 
   private Optional<Login> login(UserSpec user) {
+    if (user.passwordSecretRef() != null) {
+      return ProvidedPasswords.of(view, user)
+          .flatMap(password ->
+              PasswordMarker.forPassword(view, store, user.name(), password)
+                  .map(marker ->
+                      new Login(
+                          user.name(),
+                          Optional.of(password),
+                          marker.since(),
+                          Optional.of(marker))));
+    }
     if (user.hasPassword()) {
       return Logins.of(view, user)
           .map(found ->
-              new Login(found.username(), Optional.of(found.password()), found.createdAt()));
+              new Login(
+                  found.username(),
+                  Optional.of(found.password()),
+                  found.createdAt(),
+                  Optional.empty()));
     }
     Instant since =
         Logins.secret(view, user)
             .flatMap(SecretView::keyedCertificate)
             .map(keyed -> keyed.certificate().getNotBefore().toInstant())
             .orElse(view.now());
-    return Optional.of(new Login(user.name(), Optional.empty(), since));
+    return Optional.of(new Login(user.name(), Optional.empty(), since, Optional.empty()));
   }
 
   UserPlan plan() {
@@ -127,7 +144,7 @@ final class UserComparison {
       taken.add(user.name());
       return;
     }
-    if (!Logins.isSecretReady(view, user)) {
+    if (login.isEmpty() || !Logins.isSecretReady(view, user)) {
       String secret = view.names().userSecret(user.name());
       boolean foreign = view.secrets().containsKey(secret) && Logins.secret(view, user).isEmpty();
       awaited.add(
@@ -136,17 +153,33 @@ final class UserComparison {
                   secret,
                   foreign ? ", which exists but was not created by the operator: rename it" : ""));
     }
-    if (login.isPresent()) {
-      List<AuthChange> changes = changes(user, login.get());
-      if (!changes.isEmpty()) {
-        tasks.add(
-            new Task(
-                Optional.of(user.name()),
-                "updating user %s to match the spec".formatted(user.name()),
-                changes,
-                false));
-      }
+    List<AuthChange> changes =
+        login.map(found -> changes(user, found)).orElseGet(() -> changesWithoutPassword(user));
+    if (!changes.isEmpty()) {
+      tasks.add(
+          new Task(
+              Optional.of(user.name()),
+              "updating user %s to match the spec".formatted(user.name()),
+              changes,
+              false));
     }
+  }
+
+  /// Updates the permissions of a user whose password is unknown, so that a missing Secret does not
+  /// delay a revocation.
+  private List<AuthChange> changesWithoutPassword(UserSpec user) {
+    List<AuthChange> changes = new ArrayList<>();
+    String role = MANAGED_ROLE_PREFIX + user.name();
+    if (store.roles().containsKey(role)) {
+      addPermissionChanges(role, RolePermissions.of(user), changes);
+      usernames(store, user.name()).forEach(name -> setRoles(name, wantedRoles(user), changes));
+    }
+    return changes;
+  }
+
+  private static List<String> wantedRoles(UserSpec user) {
+    String role = MANAGED_ROLE_PREFIX + user.name();
+    return user.mayDoEverything() ? List.of(role, UserSpec.ROOT) : List.of(role);
   }
 
   /// Whether a user that the operator did not create has this username. A user without roles may be
@@ -157,7 +190,8 @@ final class UserComparison {
       return false;
     }
     boolean unfinished =
-        existing.roles().isEmpty() && existing.hasPassword() == login.password().isPresent();
+        existing.roles().isEmpty()
+            && (existing.hasPassword() == login.password().isPresent() || mustRecreate(login));
     return !unfinished && !existing.roles().contains(MANAGED_ROLE_PREFIX + user.name());
   }
 
@@ -168,11 +202,9 @@ final class UserComparison {
       ensureRootUser(changes);
     }
     addPermissionChanges(role, RolePermissions.of(user), changes);
-    if (!store.users().containsKey(login.username())) {
-      changes.add(new AuthChange.AddUser(login.username(), login.password()));
-    }
-    List<String> roles = user.mayDoEverything() ? List.of(role, UserSpec.ROOT) : List.of(role);
-    setRoles(login.username(), roles, changes);
+    List<String> roles = wantedRoles(user);
+    addLoginChanges(login, roles, changes);
+    deleteUnusedMarkers(user, login, changes);
     boolean replaced = !view.now().isBefore(login.since().plus(GRACE));
     usernames(store, user.name())
         .filter(earlier -> !earlier.equals(login.username()))
@@ -186,13 +218,62 @@ final class UserComparison {
     return changes;
   }
 
+  /// Creates or updates the store user. The old marker is revoked before the password changes, and
+  /// the new one is granted last, so that a granted marker is correct after a crash at any point.
+  private void addLoginChanges(Login login, List<String> roles, List<AuthChange> changes) {
+    String name = login.username();
+    Optional<String> newMarker =
+        login.marker().filter(marker -> !marker.isGranted(store)).map(PasswordMarker::role);
+    newMarker
+        .filter(role -> !store.roles().containsKey(role))
+        .ifPresent(role -> changes.add(new AuthChange.AddRole(role)));
+    boolean recreate = mustRecreate(login);
+    if (recreate) {
+      changes.add(new AuthChange.DeleteUser(name));
+    }
+    if (recreate || !store.users().containsKey(name)) {
+      changes.add(new AuthChange.AddUser(name, login.password()));
+      roles.forEach(role -> changes.add(new AuthChange.GrantRole(name, role)));
+    } else {
+      if (newMarker.isPresent()) {
+        rolesOf(name).stream()
+            .filter(PasswordMarker::isMarker)
+            .forEach(role -> changes.add(new AuthChange.RevokeRole(name, role)));
+        changes.add(new AuthChange.ChangePassword(name, login.password().orElseThrow()));
+      }
+      setRoles(name, roles, changes);
+    }
+    newMarker.ifPresent(role -> changes.add(new AuthChange.GrantRole(name, role)));
+  }
+
+  /// Whether a user changes between a certificate and a provided password. The etcd API fixes at
+  /// creation whether a user has a password.
+  private boolean mustRecreate(Login login) {
+    AuthState.User existing = store.users().get(login.username());
+    return existing != null
+        && existing.hasPassword() != login.password().isPresent()
+        && (login.marker().isPresent()
+            || !PasswordMarker.stored(store, login.username()).isEmpty());
+  }
+
+  private void deleteUnusedMarkers(UserSpec user, Login login, List<AuthChange> changes) {
+    AuthState.User existing = store.users().get(user.name());
+    boolean earlierPasswordRemains =
+        login.marker().isEmpty() && existing != null && existing.hasPassword();
+    if (!earlierPasswordRemains) {
+      PasswordMarker.stored(store, user.name()).stream()
+          .filter(marker -> !login.marker().equals(Optional.of(marker)))
+          .forEach(marker -> changes.add(new AuthChange.DeleteRole(marker.role())));
+    }
+  }
+
   private void setRoles(String username, List<String> roles, List<AuthChange> changes) {
     List<String> held = rolesOf(username);
     roles.stream()
         .filter(role -> !held.contains(role))
         .forEach(role -> changes.add(new AuthChange.GrantRole(username, role)));
     held.stream()
-        .filter(role -> !roles.contains(role))
+        .filter(role -> !roles.contains(role) && !PasswordMarker.isMarker(role))
         .forEach(role -> changes.add(new AuthChange.RevokeRole(username, role)));
   }
 
@@ -250,6 +331,8 @@ final class UserComparison {
         && operator.roles().equals(List.of(UserSpec.ROOT))) {
       changes.add(new AuthChange.DeleteUser(UserSpec.ROOT));
     }
+    PasswordMarker.stored(store, user)
+        .forEach(marker -> changes.add(new AuthChange.DeleteRole(marker.role())));
     // Delete the role last, because it tells the next reconcile that the removal is unfinished.
     changes.add(new AuthChange.DeleteRole(MANAGED_ROLE_PREFIX + user));
     tasks.add(new Task(Optional.of(user), "deleting user " + user, changes, true));

@@ -4,12 +4,13 @@ import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.UserSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The certificates that a user or cert-manager provides. The operator only reads them.
+/// The certificates and passwords that a user or cert-manager provides. The operator only reads them.
 ///
 /// @param secrets the existing Secrets that the spec names or has cert-manager write, by name
 /// @param pending cert-manager's reason for each Certificate that is not ready, by name
@@ -27,15 +28,19 @@ public record CertificateSources(Map<String, SecretView> secrets, Map<String, St
 
   /// The Secrets to read for a spec.
   public static List<String> secretNames(ClusterNames names, StoreClusterSpec spec) {
-    return Stream.concat(
+    Stream<String> passwords =
+        spec.wantedUsers().stream()
+            .flatMap(user -> Stream.ofNullable(user.passwordSecretRef()))
+            .map(UserSpec.PasswordSecretRef::name);
+    Stream<String> certificates =
+        Stream.concat(
             Stream.of(Plane.values()).flatMap(plane -> plane.sourceSecret(names, spec).stream()),
             Stream.of(
                     Optional.ofNullable(spec.tls()).map(TlsSpec::clientCASecretName),
                     joinSecret(spec),
                     Optional.ofNullable(spec.standby()).map(StandbySpec::credentialsSecretName))
-                .flatMap(Optional::stream))
-        .distinct()
-        .toList();
+                .flatMap(Optional::stream));
+    return Stream.concat(certificates, passwords).distinct().toList();
   }
 
   /// The Secret with which a joining site first calls the others.

@@ -10,6 +10,7 @@ import java.util.Optional;
 ///     or an object left by `--cascade=orphan`
 /// @param appliedHash the hash of the content that the operator last applied
 /// @param arguments the container arguments, if it is a Deployment
+/// @param loadBalancerHosts the IP addresses and DNS names of its load balancer, if it is a Service
 public record ObjectView(
     String kind,
     String name,
@@ -18,7 +19,21 @@ public record ObjectView(
     Optional<String> ownerUid,
     boolean orphan,
     Optional<String> appliedHash,
-    List<String> arguments) {
+    List<String> arguments,
+    List<String> loadBalancerHosts) {
+  /// An object without a load balancer.
+  public ObjectView(
+      String kind,
+      String name,
+      String uid,
+      String resourceVersion,
+      Optional<String> ownerUid,
+      boolean orphan,
+      Optional<String> appliedHash,
+      List<String> arguments) {
+    this(kind, name, uid, resourceVersion, ownerUid, orphan, appliedHash, arguments, List.of());
+  }
+
   public Key key() {
     return new Key(kind, name);
   }

@@ -67,6 +67,14 @@ public final class SecretView {
     return data;
   }
 
+  /// All entries, decoded as UTF-8. The other methods return one character for each byte.
+  public Map<String, String> utf8Data() {
+    Map<String, String> decoded = new HashMap<>(data);
+    decoded.replaceAll(
+        (_, raw) -> new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+    return decoded;
+  }
+
   /// The value of an entry, or the empty string if it is missing.
   public String entry(String name) {
     return data.getOrDefault(name, "");

@@ -2,6 +2,8 @@ package io.coxswain.operator.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.certificates.CertificateTemplate;
+import io.coxswain.certificates.Issuer;
 import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
@@ -9,11 +11,13 @@ import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.view.SecretView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class CertificatesTest {
@@ -47,9 +51,9 @@ class CertificatesTest {
     SortedMap<String, SecretView> first = Certificates.desired(ModelViews.of(cluster));
     assertThat(first).containsOnlyKeys("config-ca", "config-client-ca");
     cluster.secrets.putAll(first);
-    assertThat(Certificates.desired(ModelViews.of(cluster)))
-        .containsOnlyKeys(cluster.names.secrets())
-        .containsAllEntriesOf(first);
+    cluster.secrets.putAll(Certificates.desired(ModelViews.of(cluster)));
+    assertThat(cluster.secrets).containsOnlyKeys(cluster.names.secrets());
+    first.forEach((name, ca) -> assertThat(secret(name).data()).containsAllEntriesOf(ca.data()));
   }
 
   @Test
@@ -125,5 +129,44 @@ class CertificatesTest {
     cluster.secrets.put("config-server-tls", new SecretView("x", "y", "z"));
     renew();
     Handshakes.assertAccepted(cluster.secrets, cluster.secrets, ModelViews.of(cluster).now());
+  }
+
+  /// Kamaji and the members each see a change of their Secret at once, or three days late.
+  @Test
+  void kamajisTenantsStayConnectedThroughACaRotation() {
+    renew();
+    cluster.advance(DAY.multipliedBy(1210).toMillis());
+    renew();
+    Set<String> signers = new HashSet<>();
+    for (int day = 0; day < 30; day += 3) {
+      SortedMap<String, SecretView> old = withKamajiTenant();
+      cluster.advance(DAY.multipliedBy(3).toMillis());
+      renew();
+      SortedMap<String, SecretView> current = withKamajiTenant();
+      Handshakes.assertAccepted(old, current, ModelViews.of(cluster).now());
+      Handshakes.assertAccepted(current, old, ModelViews.of(cluster).now());
+      signers.add(secret("config-client-ca").entry("bundle.key"));
+    }
+    assertThat(signers).hasSize(2);
+  }
+
+  /// The Secrets, with the client's replaced by one that is made as Kamaji does: it signs with the
+  /// bundle's first certificate, and trusts the whole bundle.
+  private SortedMap<String, SecretView> withKamajiTenant() {
+    SecretView ca = secret("config-client-ca");
+    String bundle = ca.entry("bundle.crt");
+    Instant now = ModelViews.of(cluster).now();
+    KeyedCertificate tenant =
+        Issuer.issue(
+            new SecretView(bundle, ca.entry("bundle.key"), "").keyedCertificate().orElseThrow(),
+            new CertificateTemplate(
+                "O=system:masters,CN=tenant",
+                List.of(),
+                Set.of(),
+                now,
+                now.plus(DAY.multipliedBy(3650))));
+    SortedMap<String, SecretView> all = new TreeMap<>(cluster.secrets);
+    all.put("config-client-tls", new SecretView(tenant.certificatePem(), tenant.keyPem(), bundle));
+    return all;
   }
 }

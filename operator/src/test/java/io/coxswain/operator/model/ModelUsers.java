@@ -92,6 +92,8 @@ public final class ModelUsers {
               !Objects.requireNonNullElse(roles.get(role), List.of()).contains(permission),
               "permission is not granted");
       case AuthChange.AddUser(String user, var _) -> when(users.containsKey(user), "user exists");
+      case AuthChange.ChangePassword(String user, var _) ->
+          when(!users.containsKey(user), "no such user");
       case AuthChange.DeleteUser(String user) ->
           when(!users.containsKey(user) || (enabled && isRoot(user)), "no such user, or root");
       case AuthChange.GrantRole(String user, String role) ->
@@ -139,6 +141,8 @@ public final class ModelUsers {
         users.put(user, new User(List.of(), password.isPresent()));
         password.ifPresent(text -> passwords.put(user, text));
       }
+      case AuthChange.ChangePassword(String user, String password) ->
+          passwords.replace(user, password);
       case AuthChange.DeleteUser(String user) -> {
         users.remove(user);
         passwords.remove(user);

@@ -31,7 +31,7 @@ class ReleasedFlagsTest {
   void membersAndTheBackupAgentGetOnlyFlagsOfTheOldestRollbackTarget() throws IOException {
     ModelCluster cluster = ModelCluster.applied(3);
     cluster.version = "0.2.0";
-    cluster.tls = TlsSpec.STANDARD;
+    cluster.tls = TlsSpec.STANDARD.withClientCertificates(TlsSpec.ClientCertificates.OPTIONAL);
     cluster.store =
         StoreSpecBuilder.builder()
             .quota("100Mi")

@@ -21,8 +21,11 @@ class ServicesTest {
   @Test
   void clientsMayComeFromOutside() {
     cluster.clientService =
-        new ClientServiceSpec(
-            "LoadBalancer", Map.of("lb/internal", "true"), "PreferDualStack", List.of("IPv6"));
+        ClientServiceSpec.STANDARD
+            .withType("LoadBalancer")
+            .withAnnotations(Map.of("lb/internal", "true"))
+            .withIpFamilyPolicy("PreferDualStack")
+            .withIpFamilies(List.of("IPv6"));
     Service client = Services.client(ModelViews.of(cluster));
     assertThat(client.getMetadata().getAnnotations()).containsEntry("lb/internal", "true");
     assertThat(client.getSpec().getType()).isEqualTo("LoadBalancer");

@@ -33,6 +33,7 @@ class PatternRulesTest {
           """
           tls: {hosts: [a.test, "%s"]} | *.example.com | 2001:db8::1
           tls: {hosts: ["%s"]} | 192.0.2.1 | 192.0.2.256
+          clientService: {advertisedAddresses: ["%s"]} | config.example.com:2379 | a.test:65536
           standby: {credentialsSecretName: c, remoteEndpoints: ["%s"]} | https://config.east.example.com:2379 | http://east:2379
           site: {name: west, peerURL: "%s"} | https://{member}.west.example.com:2380 | https://{member}.test
           site: {name: west, peerURL: "https://a:1{ordinal}", join: {endpoints: ["%s"]}} | https://config-0.east.example.com:2380 | east:2380

@@ -121,4 +121,29 @@ class PairConditionsTest {
         .startsWith("False CertificateExpiring")
         .contains("the other site's", "standby-credentials config");
   }
+
+  @Test
+  void aStandbyPublishesItsProvidedPasswordAndSetsItAfterAPromotion() {
+    PairScenario west = new PairScenario();
+    west.auth("users: [{name: app, passwordSecretRef: {name: mine}}]");
+    providePassword(west, "replicated");
+    west.start(Role.STANDBY);
+    west.cluster.sources = CertificateSources.NONE;
+    west.run();
+    assertThat(west.condition("Ready")).contains("True", "PasswordSecretUnusable");
+
+    providePassword(west, "local");
+    west.run();
+    assertThat(Objects.requireNonNull(west.cluster.secrets.get("config-user-app")).data())
+        .containsEntry("password", "local");
+    assertThat(west.cluster.users.password("app")).contains("replicated");
+    west.become(Role.PRIMARY);
+    assertThat(west.cluster.users.password("app")).contains("local");
+  }
+
+  private static void providePassword(PairScenario site, String password) {
+    site.cluster.sources =
+        new CertificateSources(
+            Map.of("mine", new SecretView(Map.of("password", password))), Map.of());
+  }
 }

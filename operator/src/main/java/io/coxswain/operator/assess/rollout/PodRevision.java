@@ -35,6 +35,7 @@ public final class PodRevision {
         .ifPresent(settings::add);
     settings.addAll(StoreFlags.fromSpec(view.spec()));
     settings.addAll(StoreFlags.siteFlags(view));
+    settings.addAll(view.spec().wantedClientService().wantedAdvertisedAddresses());
     return Fingerprint.of(settings);
   }
 }

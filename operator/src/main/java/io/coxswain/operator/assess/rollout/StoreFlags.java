@@ -3,6 +3,7 @@ package io.coxswain.operator.assess.rollout;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.view.ClusterView;
@@ -12,12 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The settings of `spec.store` and `spec.site` that a member reads only when it starts.
+/// The settings of `spec.store`, `spec.tls` and `spec.site` that a member reads only when it starts.
 public final class StoreFlags {
   private static final String CORRUPT_CHECK_TIME = "--corrupt-check-time=";
   private static final String DEFAULT_CHECK_INTERVAL = "1h";
   private static final String NO_REDIRECT = "--redirect-clients=false";
-  private static final Release FIRST_WITH_REDIRECT = new Release(0, 4);
+  private static final String OPTIONAL_CERTIFICATES = "--client-cert-optional=true";
+  private static final Release RELEASE_0_4 = new Release(0, 4);
 
   private StoreFlags() {}
 
@@ -31,7 +33,10 @@ public final class StoreFlags {
             store
                 .map(StoreSpec::watchProgressNotifyInterval)
                 .map("--watch-progress-notify-interval="::concat),
-            store.map(StoreSpec::redirectClients).filter(on -> !on).map(_ -> NO_REDIRECT))
+            store.map(StoreSpec::redirectClients).filter(on -> !on).map(_ -> NO_REDIRECT),
+            Optional.ofNullable(spec.tls())
+                .filter(tls -> tls.clientCertificates() == TlsSpec.ClientCertificates.OPTIONAL)
+                .map(_ -> OPTIONAL_CERTIFICATES))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -40,8 +45,9 @@ public final class StoreFlags {
   /// member's built-in default.
   public static List<String> of(ClusterView view) {
     List<String> flags = new ArrayList<>(fromSpec(view.spec()));
-    if (imageRelease(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
-      flags.remove(NO_REDIRECT); // Older releases exit on this unknown flag.
+    if (imageRelease(view).filter(release -> release.isBefore(RELEASE_0_4)).isPresent()) {
+      // Older releases exit on these unknown flags.
+      flags.removeAll(List.of(NO_REDIRECT, OPTIONAL_CERTIFICATES));
     }
     flags.addAll(siteFlags(view));
     if (checksCorruptionByDefault(view)
