@@ -146,6 +146,26 @@ spec:
                           minLength: 1
                           pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                           type: "string"
+                        passwordSecretRef:
+                          description: "A Secret in this namespace with the user's\
+                            \ password. The user then logs in with exactly its name,\
+                            \ and login is ignored."
+                          properties:
+                            key:
+                              default: "password"
+                              description: "Key of the password, which has 1 to 72\
+                                \ bytes of UTF-8. Trailing line breaks are ignored."
+                              maxLength: 253
+                              minLength: 1
+                              type: "string"
+                            name:
+                              description: "Name of the Secret."
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                              type: "string"
+                          required:
+                          - "name"
+                          type: "object"
                         permissions:
                           description: "The keys that the user may read or write.\
                             \ Default: none."
@@ -182,6 +202,22 @@ spec:
                           description: "Whether the user has etcd's root role, which\
                             \ grants full access."
                           type: "boolean"
+                        secretTemplate:
+                          description: "Labels and annotations for the user's Secret,\
+                            \ for example for a tool that copies it to other namespaces."
+                          properties:
+                            annotations:
+                              additionalProperties:
+                                type: "string"
+                              description: "Additional annotations."
+                              type: "object"
+                            labels:
+                              additionalProperties:
+                                type: "string"
+                              description: "Additional labels. The operator's own\
+                                \ labels take precedence."
+                              type: "object"
+                          type: "object"
                       required:
                       - "name"
                       type: "object"
@@ -364,6 +400,22 @@ spec:
                 description: "The Service that clients connect to. Changes apply without\
                   \ a restart."
                 properties:
+                  advertisedAddresses:
+                    description: "The addresses, as HOST:PORT, at which clients outside\
+                      \ Kubernetes reach the Service. They are added to each member's\
+                      \ client URLs and to the server certificate. A change causes\
+                      \ a rolling restart."
+                    items:
+                      maxLength: 259
+                      type: "string"
+                    maxItems: 8
+                    type: "array"
+                    x-kubernetes-validations:
+                    - message: "each of advertisedAddresses must be a DNS name or\
+                        \ an IPv4 address with a port and no scheme, such as config.example.com:2379"
+                      rule: "self.all(item, item.matches(r'^(([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?\\\
+                        .)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])\\\
+                        .){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])):([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])$'))"
                   annotations:
                     additionalProperties:
                       type: "string"
@@ -385,6 +437,24 @@ spec:
                     maxLength: 16
                     pattern: "^(SingleStack|PreferDualStack|RequireDualStack)$"
                     type: "string"
+                  loadBalancerSourceRanges:
+                    description: "The CIDR ranges that may connect to the load balancer.\
+                      \ Default: all."
+                    items:
+                      maxLength: 49
+                      type: "string"
+                    maxItems: 64
+                    type: "array"
+                    x-kubernetes-validations:
+                    - message: "each of loadBalancerSourceRanges must be a CIDR range,\
+                        \ such as 192.0.2.0/24 or 192.0.2.1/32"
+                      rule: "self.all(item, item.matches('^[0-9a-fA-F:.]+/[0-9]{1,3}$'))"
+                  nodePort:
+                    description: "Node port of a NodePort or LoadBalancer Service.\
+                      \ Default: Kubernetes chooses one."
+                    maximum: 65535.0
+                    minimum: 1.0
+                    type: "integer"
                   type:
                     description: "Service type: ClusterIP, NodePort or LoadBalancer.\
                       \ The last two expose the store outside Kubernetes; without\
@@ -394,6 +464,14 @@ spec:
                     pattern: "^(ClusterIP|NodePort|LoadBalancer)$"
                     type: "string"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "nodePort needs a Service with node ports: set clientService.type\
+                    \ to NodePort or LoadBalancer"
+                  rule: "!has(self.nodePort) || (has(self.type) && self.type != 'ClusterIP')"
+                - message: "loadBalancerSourceRanges restricts only a load balancer:\
+                    \ set clientService.type to LoadBalancer, or use networkPolicy"
+                  rule: "!has(self.loadBalancerSourceRanges) || size(self.loadBalancerSourceRanges)\
+                    \ == 0 || (has(self.type) && self.type == 'LoadBalancer')"
               image:
                 description: "The store's container image. A change causes a rolling\
                   \ update."
@@ -1441,6 +1519,30 @@ spec:
                     maxLength: 253
                     pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                     type: "string"
+                  clientCertificates:
+                    description: "Whether clients must present a certificate. Optional\
+                      \ admits clients with only a password while authentication is\
+                      \ enabled; it needs spec.auth and version 0.4. A change causes\
+                      \ a rolling restart. Default: Required."
+                    enum:
+                    - "Optional"
+                    - "Required"
+                    type: "string"
+                  clientSecretTemplate:
+                    description: "Labels and annotations for the Secret NAME-client-tls."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: "string"
+                        description: "Additional annotations."
+                        type: "object"
+                      labels:
+                        additionalProperties:
+                          type: "string"
+                        description: "Additional labels. The operator's own labels\
+                          \ take precedence."
+                        type: "object"
+                    type: "object"
                   hosts:
                     description: "Additional DNS names or IPv4 addresses for the server\
                       \ certificate, such as those of a load balancer. In-cluster\
@@ -1610,6 +1712,10 @@ spec:
               message: "auth requires tls, which encrypts passwords and lets the operator\
                 \ authenticate with a certificate: set tls first"
               rule: "!has(self.auth) || has(self.tls)"
+            - message: "tls.clientCertificates: Optional requires auth, because a\
+                \ client without a certificate must log in: set auth, or remove tls.clientCertificates"
+              rule: "has(self.auth) || !has(self.tls) || !has(self.tls.clientCertificates)\
+                \ || self.tls.clientCertificates == 'Required'"
             - message: "restore and import cannot be combined, because a cluster bootstraps\
                 \ from one source: remove one of them"
               rule: "!has(self.restore) || !has(self.__import__)"
@@ -1714,6 +1820,46 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
+              connection:
+                description: "The endpoints and Secrets with which clients connect."
+                properties:
+                  clientSecretName:
+                    description: "The Secret that clients mount. Set with spec.tls\
+                      \ and without spec.auth."
+                    maxLength: 253
+                    type: "string"
+                  endpoint:
+                    description: "URL of the client Service inside Kubernetes."
+                    maxLength: 256
+                    type: "string"
+                  externalEndpoints:
+                    description: "URLs for clients outside Kubernetes: the advertised\
+                      \ addresses, then those of the load balancer."
+                    items:
+                      maxLength: 300
+                      type: "string"
+                    maxItems: 64
+                    type: "array"
+                  users:
+                    description: "The users whose Secrets exist, including root."
+                    items:
+                      properties:
+                        name:
+                          description: "User name in the spec."
+                          maxLength: 40
+                          type: "string"
+                        secretName:
+                          description: "The Secret with the user's credentials and\
+                            \ the endpoint."
+                          maxLength: 253
+                          type: "string"
+                      required:
+                      - "name"
+                      - "secretName"
+                      type: "object"
+                    maxItems: 65
+                    type: "array"
+                type: "object"
               genesis:
                 description: "The initial members that bootstrap the cluster. Recorded\
                   \ before the first pod is created."
