@@ -119,7 +119,7 @@ class NodeConfigTest {
       case ADVERTISE_CLIENT_URLS -> "http://n1.example:2379";
       case STRICT_RECONFIG_CHECK -> "false";
       case MAX_LEARNERS -> "2";
-      case FORCE_NEW_CLUSTER -> "true";
+      case FORCE_NEW_CLUSTER, CLIENT_CERT_OPTIONAL -> "true";
       // Discovery excludes --initial-cluster, and has a test of its own.
       case DISCOVERY_ENDPOINTS, DISCOVERY_TOKEN, DISCOVERY_USER, DISCOVERY_PASSWORD -> "";
       case DISCOVERY_CACERT, DISCOVERY_CERT, DISCOVERY_KEY -> "";
@@ -172,7 +172,6 @@ class NodeConfigTest {
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";
-      case CLIENT_CERT_OPTIONAL -> "true";
       case TAKE_STAGED -> "r1";
       case CONFIG_FILE -> "";
     };
