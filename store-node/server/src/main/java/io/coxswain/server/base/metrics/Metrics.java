@@ -1,5 +1,6 @@
 package io.coxswain.server.base.metrics;
 
+import com.google.common.base.Splitter;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -12,8 +13,10 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,10 +131,17 @@ public final class Metrics implements AutoCloseable {
     collections.bindTo(meters);
   }
 
-  /// Writes all families in the Prometheus text format 0.0.4.
+  /// Writes all families in the Prometheus text format 0.0.4, with etcd's number format.
   public void writeText(OutputStream out) throws IOException {
-    writer.write(out, registry.scrape());
-    unsuffixed.write(out);
+    ByteArrayOutputStream page = new ByteArrayOutputStream();
+    writer.write(page, registry.scrape());
+    unsuffixed.write(page);
+    // Split only at line feeds, because a label value may contain a carriage return.
+    for (String line :
+        Splitter.on('\n').omitEmptyStrings().split(page.toString(StandardCharsets.UTF_8))) {
+      out.write(GoNumbers.rewriteLine(line).getBytes(StandardCharsets.UTF_8));
+      out.write('\n');
+    }
   }
 
   @Override

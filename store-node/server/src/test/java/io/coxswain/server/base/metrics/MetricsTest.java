@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.util.function.DoubleConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MetricsTest {
   private final Metrics metrics = new Metrics();
@@ -33,10 +35,35 @@ class MetricsTest {
   void gaugesAreAskedAtScrape() throws IOException {
     double[] now = {1};
     metrics.registerCallback(ServerMetric.HAS_LEADER, () -> now[0]);
-    assertThat(text())
-        .contains("# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1.0\n");
+    assertThat(text()).contains("# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1\n");
     now[0] = 0;
-    assertThat(text()).contains("etcd_server_has_leader 0.0\n");
+    assertThat(text()).contains("etcd_server_has_leader 0\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "0",
+        "-1",
+        "0.5",
+        "100",
+        "999999",
+        "1e+06",
+        "2.147483648e+09",
+        "0.0001",
+        "-2.5e-05",
+        "1e+100",
+        "NaN"
+      })
+  void numbersHaveGosFormat(String number) throws IOException {
+    metrics.registerCallback(ServerMetric.HAS_LEADER, () -> Double.parseDouble(number));
+    assertThat(text()).endsWith("\netcd_server_has_leader " + number + "\n");
+  }
+
+  @Test
+  void labelValuesThatResembleNumbersAreKept() throws IOException {
+    metrics.counter(PeerMetric.PEER_SENT_BYTES, "1.0 2.0\r_bucket{le=").add(3);
+    assertThat(text()).endsWith("{To=\"1.0 2.0\r_bucket{le=\"} 3\n");
   }
 
   @Test
@@ -46,8 +73,8 @@ class MetricsTest {
     metrics.counter(PeerMetric.PEER_SENT_BYTES, "a").add(1);
     assertThat(text())
         .contains(
-            "etcd_network_peer_sent_bytes_total{To=\"a\"} 11.0\n",
-            "etcd_network_peer_sent_bytes_total{To=\"b\"} 20.0\n");
+            "etcd_network_peer_sent_bytes_total{To=\"a\"} 11\n",
+            "etcd_network_peer_sent_bytes_total{To=\"b\"} 20\n");
   }
 
   /// The mixin's alert rules ask for these very buckets.
@@ -68,7 +95,7 @@ class MetricsTest {
   @Test
   void namesWithoutSuffixStayAsTheyAre() throws IOException {
     metrics.counter(ServerMetric.HEALTH_SUCCESS).increment();
-    assertThat(text()).contains("\netcd_server_health_success 1.0\n");
+    assertThat(text()).contains("\netcd_server_health_success 1\n");
   }
 
   @Test

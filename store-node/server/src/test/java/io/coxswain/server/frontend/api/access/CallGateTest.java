@@ -215,8 +215,8 @@ class CallGateTest {
     }
     assertThat(metrics())
         .contains(
-            "etcd_server_client_requests_total{client_api_version=\"3.7\",type=\"unary\"} 1.0",
-            "etcd_server_client_requests_total{client_api_version=\"unknown\",type=\"unary\"} 1.0",
+            "etcd_server_client_requests_total{client_api_version=\"3.7\",type=\"unary\"} 1\n",
+            "etcd_server_client_requests_total{client_api_version=\"unknown\",type=\"unary\"} 1\n",
             "client_api_version=\"other\"");
     assertThat(metrics().lines().filter(line -> line.contains("made-up"))).hasSizeLessThan(51);
   }
@@ -227,7 +227,7 @@ class CallGateTest {
       WithMetadata.clientApiVersion(KVGrpc.newStub(server.channel), version.getBytes(UTF_8))
           .put(PUT, Caught.all());
     }
-    assertThat(metrics()).contains("{client_api_version=\"other\",type=\"unary\"} 2.0");
+    assertThat(metrics()).contains("{client_api_version=\"other\",type=\"unary\"} 2\n");
   }
 
   @Test
@@ -245,12 +245,12 @@ class CallGateTest {
     String put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
     assertThat(metrics())
         .contains(
-            "grpc_server_started_total{" + put + "} 2.0",
+            "grpc_server_started_total{" + put + "} 2\n",
             "grpc_server_handling_seconds_count{" + put + "} 2",
-            "grpc_server_msg_sent_total{" + put + "} 1.0",
-            "grpc_server_handled_total{grpc_code=\"OK\"," + put + "} 1.0",
-            "grpc_server_handled_total{grpc_code=\"InvalidArgument\"," + put + "} 1.0",
-            "grpc_server_handled_total{grpc_code=\"DataLoss\"," + put + "} 0.0",
+            "grpc_server_msg_sent_total{" + put + "} 1\n",
+            "grpc_server_handled_total{grpc_code=\"OK\"," + put + "} 1\n",
+            "grpc_server_handled_total{grpc_code=\"InvalidArgument\"," + put + "} 1\n",
+            "grpc_server_handled_total{grpc_code=\"DataLoss\"," + put + "} 0\n",
             "grpc_type=\"bidi_stream\"",
             "grpc_type=\"server_stream\"");
   }
@@ -258,7 +258,7 @@ class CallGateTest {
   @Test
   void aWatchThatItsClientCancelsIsCountedAsCanceled() throws IOException {
     WatchGrpc.newStub(server.channel).watch(Caught.all()).onError(Status.CANCELLED.asException());
-    assertThat(metrics().lines().filter(line -> line.matches("grpc_server_handled_total.* 1.0")))
+    assertThat(metrics().lines().filter(line -> line.matches("grpc_server_handled_total.* 1")))
         .singleElement()
         .asString()
         .contains("grpc_code=\"Canceled\",grpc_method=\"Watch\"");

@@ -114,11 +114,11 @@ class HealthPagesTest {
     String metrics = server.get("/metrics").body();
     assertThat(metrics)
         .contains(
-            "etcd_server_health_success 1.0",
-            "etcd_server_healthcheck{name=\"serializable_read\",type=\"livez\"} 1.0",
-            "etcd_server_healthcheck{name=\"linearizable_read\",type=\"readyz\"} 0.0",
+            "etcd_server_health_success 1\n",
+            "etcd_server_healthcheck{name=\"serializable_read\",type=\"livez\"} 1\n",
+            "etcd_server_healthcheck{name=\"linearizable_read\",type=\"readyz\"} 0\n",
             "etcd_server_healthchecks_total{name=\"linearizable_read\",status=\"error\",type=\"readyz\"}"
-                + " 1.0");
+                + " 1\n");
   }
 
   @Test
