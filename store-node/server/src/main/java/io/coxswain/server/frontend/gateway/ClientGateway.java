@@ -279,6 +279,8 @@ public final class ClientGateway {
     toServices.shutdown();
     try {
       awaitCalls(clock.nanoTime() + grace.toNanos());
+      // End the remaining JSON calls with an error while their connections are still open.
+      var _ = toServices.shutdownNow().awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

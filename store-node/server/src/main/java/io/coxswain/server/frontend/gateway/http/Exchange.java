@@ -205,6 +205,10 @@ public abstract class Exchange {
   /// Resumes reading request messages. Called on the event loop.
   public void resumeReading() {}
 
+  /// Makes the next `length` bytes one HTTP/1.1 chunk, however many writes carry them. Other
+  /// transports ignore this. Called on the event loop.
+  public void joinNextWrites(long length) {}
+
   public abstract void writeFullResponse(HttpReply reply);
 
   public abstract void writeHead(int status, Map<String, String> headers);

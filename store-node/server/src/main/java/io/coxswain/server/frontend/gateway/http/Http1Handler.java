@@ -15,7 +15,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
@@ -285,6 +284,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   private final class Http1Exchange extends Exchange {
     private final ChannelHandlerContext context;
     private final HttpVersion version;
+    private final ChunkWriter chunks;
 
     Http1Exchange(ChannelHandlerContext context, HttpRequest request, ByteBuf body) {
       super(
@@ -293,6 +293,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
           context);
       this.context = context;
       this.version = request.protocolVersion();
+      this.chunks = new ChunkWriter(context);
     }
 
     @Override
@@ -318,11 +319,17 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     @Override
+    public void joinNextWrites(long length) {
+      if (version.isKeepAliveDefault()) {
+        chunks.beginChunk(length);
+      }
+    }
+
+    @Override
     public void writeChunk(ByteString bytes, Runnable written) {
       var _ =
-          context
-              .writeAndFlush(
-                  new DefaultHttpContent(Unpooled.wrappedBuffer(bytes.asReadOnlyByteBuffer())))
+          chunks
+              .write(bytes)
               .addListener(done -> {
                 if (done.isSuccess()) {
                   written.run();

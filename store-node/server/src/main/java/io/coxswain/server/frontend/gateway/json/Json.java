@@ -11,6 +11,7 @@ import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Converts between protobuf and the JSON of etcd's gateway: original field names, 64-bit numbers
 /// as strings, bytes as base64, zero values omitted and unknown fields ignored.
@@ -25,6 +26,11 @@ public final class Json {
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
+  /// Matches an escape that protobuf's printer adds for HTML and etcd does not. It also matches an
+  /// escaped backslash, so that the text after one is not mistaken for an escape.
+  private static final Pattern HTML_ESCAPE =
+      Pattern.compile("\\\\(?:\\\\|u(002[67]|003[cde]|202[89]))");
+
   private Json() {}
 
   /// Returns the body size limit for a message size limit. Base64 adds a third.
@@ -34,10 +40,22 @@ public final class Json {
 
   static String print(Message message) {
     try {
-      return PRINTER.print(message);
+      return removeHtmlEscapes(PRINTER.print(message));
     } catch (InvalidProtocolBufferException impossible) {
       throw new IllegalStateException("a message without Any cannot fail to print", impossible);
     }
+  }
+
+  private static String removeHtmlEscapes(String json) {
+    if (json.indexOf('\\') < 0) {
+      return json;
+    }
+    return HTML_ESCAPE
+        .matcher(json)
+        .replaceAll(escape ->
+            escape.group(1) == null
+                ? "$0"
+                : Character.toString(Integer.parseInt(escape.group(1), 16)));
   }
 
   /// Parses the consecutive JSON documents in a body. An empty body yields one empty message.

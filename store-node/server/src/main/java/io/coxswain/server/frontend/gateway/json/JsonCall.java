@@ -3,14 +3,15 @@ package io.coxswain.server.frontend.gateway.json;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.coxswain.api.error.WireError;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.response.ChunkSink;
 import io.coxswain.server.frontend.gateway.http.Exchange;
 import io.coxswain.server.frontend.gateway.http.HttpReply;
 import io.coxswain.server.frontend.gateway.http.HttpStatus;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -39,6 +40,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   private static final int WHOLE_BYTES_MAX = 4 << 10;
 
   private final Exchange exchange;
+  private final ManagedChannel services;
   private final MethodDescriptor<Q, R> method;
   private final boolean streaming;
   private @Nullable ClientCall<Q, R> call;
@@ -51,8 +53,9 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
 
   private @Nullable Status closeStatus;
 
-  private JsonCall(Exchange exchange, MethodDescriptor<Q, R> method) {
+  private JsonCall(Exchange exchange, ManagedChannel services, MethodDescriptor<Q, R> method) {
     this.exchange = exchange;
+    this.services = services;
     this.method = method;
     this.rangeSink = new JsonRange(exchange);
     this.streaming = !method.getType().serverSendsOneMessage();
@@ -60,15 +63,16 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
 
   /// @param method a method whose request and response are protobuf messages
   @SuppressWarnings("unchecked")
-  static JsonCall<?, ?> of(Exchange exchange, MethodDescriptor<?, ?> method) {
-    return new JsonCall<>(exchange, (MethodDescriptor<Message, Message>) method);
+  static JsonCall<?, ?> of(
+      Exchange exchange, ManagedChannel services, MethodDescriptor<?, ?> method) {
+    return new JsonCall<>(exchange, services, (MethodDescriptor<Message, Message>) method);
   }
 
   /// Starts the call with the request body. For a client-streaming method, each JSON document in
   /// the body is one message.
   ///
   /// @param session the TLS session whose certificate identifies the caller if there is no token
-  void start(Channel services, Optional<SSLSession> session) {
+  void start(Optional<SSLSession> session) {
     List<Message> requests;
     try {
       int documentsMax = method.getType().clientSendsOneMessage() ? 1 : Integer.MAX_VALUE;
@@ -129,7 +133,12 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   }
 
   @Override
-  public void onClose(Status status, Metadata trailers) {
+  public void onClose(Status reported, Metadata trailers) {
+    // Replace gRPC's text, which describes the in-process channel.
+    Status status =
+        reported.getCode() == Status.Code.UNAVAILABLE && services.isShutdown()
+            ? Status.UNAVAILABLE.withDescription(WireError.STOPPED.text())
+            : reported;
     exchange.runOnLoop(() -> {
       if (sending) {
         closeStatus = status;
@@ -149,6 +158,10 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
       exchange.beginResponse(200, Map.of("content-type", HttpReply.JSON));
     }
     sending = true;
+    if (streaming) {
+      // Clients such as etcd3gw parse each HTTP chunk of a stream as one JSON document.
+      exchange.joinNextWrites(text.countRemainingBytes());
+    }
     exchange.sendChunks(
         text,
         _ -> {},
@@ -196,7 +209,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   }
 
   private static String errorLine(Status status) {
-    return "{\"error\":" + HttpReply.errorBody(status) + "}";
+    return "{\"error\":" + HttpReply.errorBody(status) + "}\n";
   }
 
   /// Returns the metadata that grpc-gateway forwards: the token and the `grpc-metadata-*` headers.

@@ -1,13 +1,13 @@
 package io.coxswain.server.frontend.gateway.json;
 
+import com.google.common.base.Utf8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
-import io.coxswain.server.frontend.gateway.http.Exchange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -15,21 +15,25 @@ import java.util.NoSuchElementException;
 /// Prints a message of any size as JSON, one chunk at a time. The concatenated chunks equal the
 /// output of [Json#print].
 final class JsonChunks implements Iterator<ByteString> {
-  /// The target size of a chunk, which its last part may exceed. A message up to this size is
-  /// printed whole.
+  /// The maximum size of a chunk. A message up to this size is printed whole.
   private static final int CHUNK_BYTES = 64 << 10;
+
+  /// The number of bytes whose Base64 text fills a chunk. A multiple of three needs no padding.
+  private static final int BINARY_BYTES = CHUNK_BYTES / 4 * 3;
 
   private static final int SCALARS_AT_ONCE = 1000;
   private static final Part COMMA = new Part.Text(",");
 
   private final ArrayDeque<Part> remainingParts = new ArrayDeque<>();
 
-  /// The unsent slices of the current chunk. Without slicing, each client's socket buffers would
-  /// hold a large value in full.
-  private Iterator<ByteString> slices = Collections.emptyIterator();
+  /// Text that is printed but not yet returned.
+  private ByteString printed = ByteString.EMPTY;
 
   private sealed interface Part {
     record Text(String text) implements Part {}
+
+    /// Bytes that are printed in Base64.
+    record Binary(ByteString bytes) implements Part {}
 
     record Whole(Message message) implements Part {}
 
@@ -45,37 +49,70 @@ final class JsonChunks implements Iterator<ByteString> {
     remainingParts.add(new Part.Text(after));
   }
 
+  /// Returns the total size of the remaining chunks. It keeps only the next one in memory, so the
+  /// text of the others is printed twice, except for large values.
+  long countRemainingBytes() {
+    printIfEmpty();
+    long count = printed.size();
+    ArrayDeque<Part> parts = remainingParts.clone();
+    while (!parts.isEmpty()) {
+      if (parts.peek() instanceof Part.Binary(ByteString bytes)) {
+        parts.remove();
+        count += 4L * Math.ceilDiv(bytes.size(), 3);
+      } else {
+        count += Utf8.encodedLength(printFirst(parts));
+      }
+    }
+    return count;
+  }
+
   @Override
   public boolean hasNext() {
-    return slices.hasNext() || !remainingParts.isEmpty();
+    return !printed.isEmpty() || !remainingParts.isEmpty();
   }
 
   @Override
   public ByteString next() {
-    if (!slices.hasNext()) {
-      slices = Exchange.splitIntoSlices(printNextChunk());
-    }
-    return slices.hasNext() ? slices.next() : ByteString.EMPTY;
-  }
-
-  private ByteString printNextChunk() {
-    if (remainingParts.isEmpty()) {
+    if (!hasNext()) {
       throw new NoSuchElementException();
     }
-    StringBuilder chunk = new StringBuilder();
-    while (!remainingParts.isEmpty() && chunk.length() < CHUNK_BYTES) {
-      switch (remainingParts.remove()) {
-        case Part.Text(String text) -> chunk.append(text);
-        case Part.Whole(Message message) when message.getSerializedSize() > CHUNK_BYTES ->
-            splitIntoParts(message).reversed().forEach(remainingParts::addFirst);
-        case Part.Whole(Message message) -> chunk.append(Json.print(message));
-        case Part.Inside(Message message, int front, int back) -> {
-          String text = Json.print(message);
-          chunk.append(text, front, text.length() - back);
-        }
+    printIfEmpty();
+    ByteString chunk = printed.substring(0, Math.min(printed.size(), CHUNK_BYTES));
+    printed = printed.substring(chunk.size());
+    return chunk;
+  }
+
+  private void printIfEmpty() {
+    if (printed.isEmpty()) {
+      StringBuilder text = new StringBuilder();
+      while (!remainingParts.isEmpty() && text.length() < CHUNK_BYTES) {
+        text.append(printFirst(remainingParts));
       }
+      printed = ByteString.copyFromUtf8(text.toString());
     }
-    return ByteString.copyFromUtf8(chunk.toString());
+  }
+
+  /// Removes the first part and returns its text. What is too large to print at once is put back.
+  private static String printFirst(ArrayDeque<Part> parts) {
+    return switch (parts.remove()) {
+      case Part.Text(String text) -> text;
+      case Part.Binary(ByteString bytes) -> {
+        int length = Math.min(bytes.size(), BINARY_BYTES);
+        if (length < bytes.size()) {
+          parts.addFirst(new Part.Binary(bytes.substring(length)));
+        }
+        yield Base64.getEncoder().encodeToString(bytes.substring(0, length).toByteArray());
+      }
+      case Part.Whole(Message message) when message.getSerializedSize() > CHUNK_BYTES -> {
+        splitIntoParts(message).reversed().forEach(parts::addFirst);
+        yield "";
+      }
+      case Part.Whole(Message message) -> Json.print(message);
+      case Part.Inside(Message message, int front, int back) -> {
+        String text = Json.print(message);
+        yield text.substring(front, text.length() - back);
+      }
+    };
   }
 
   private static List<Part> splitIntoParts(Message message) {
@@ -89,6 +126,10 @@ final class JsonChunks implements Iterator<ByteString> {
           } else if (value instanceof Message inner) {
             parts.add(new Part.Text("\"%s\":".formatted(field.getName())));
             parts.add(new Part.Whole(inner));
+          } else if (value instanceof ByteString bytes) {
+            parts.add(new Part.Text("\"%s\":\"".formatted(field.getName())));
+            parts.add(new Part.Binary(bytes));
+            parts.add(new Part.Text("\""));
           } else {
             parts.add(new Part.Inside(withOnlyField(message, field, value), 1, 1));
           }

@@ -12,7 +12,7 @@ import io.coxswain.server.frontend.gateway.http.Exchange;
 import io.coxswain.server.frontend.gateway.http.Handler;
 import io.coxswain.server.frontend.gateway.http.HttpReply;
 import io.coxswain.server.frontend.gateway.http.HttpRouter;
-import io.grpc.Channel;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -81,12 +81,12 @@ public final class JsonRoutes implements Handler {
           Map.entry("auth/role/grant", AuthGrpc.getRoleGrantPermissionMethod()),
           Map.entry("auth/role/revoke", AuthGrpc.getRoleRevokePermissionMethod()));
 
-  private final Channel services;
+  private final ManagedChannel services;
   private final boolean byCertificate;
 
   /// @param services an in-process channel to this member's gRPC services
   /// @param byCertificate whether client certificates authenticate users
-  public JsonRoutes(Channel services, boolean byCertificate) {
+  public JsonRoutes(ManagedChannel services, boolean byCertificate) {
     this.byCertificate = byCertificate;
     this.services = services;
   }
@@ -125,7 +125,7 @@ public final class JsonRoutes implements Handler {
   private void startCall(
       Exchange exchange, MethodDescriptor<?, ?> method, Optional<SSLSession> session) {
     if (exchange.call().method().equals("POST")) {
-      JsonCall.of(exchange, method).start(services, session);
+      JsonCall.of(exchange, services, method).start(session);
     } else {
       exchange.respond(HttpReply.error(Status.UNIMPLEMENTED.withDescription("Method Not Allowed")));
     }

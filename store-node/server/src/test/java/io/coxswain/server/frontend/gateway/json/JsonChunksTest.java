@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.sun.management.ThreadMXBean;
 import io.coxswain.api.etcd.DeleteRangeResponse;
 import io.coxswain.api.etcd.LeaseTimeToLiveResponse;
 import io.coxswain.api.etcd.PutResponse;
@@ -12,8 +13,10 @@ import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.etcd.ResponseOp;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
+import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,13 +61,32 @@ class JsonChunksTest {
   @ParameterizedTest
   @MethodSource("messages")
   void togetherTheyAreTheWholeText(Message message) {
-    JsonChunks pieces = new JsonChunks("before ", message, " after");
+    JsonChunks pieces = new JsonChunks("before ", message, " après");
+    long announced = pieces.countRemainingBytes();
     StringBuilder joined = new StringBuilder();
     while (pieces.hasNext()) {
       ByteString piece = pieces.next();
-      assertThat(piece.size()).as("one value at most is large").isLessThan(1_600_000);
+      assertThat(piece.size()).isLessThanOrEqualTo(64 << 10);
+      announced -= piece.size();
       joined.append(piece.toStringUtf8());
     }
-    assertThat(joined.toString().equals("before " + Json.print(message) + " after")).isTrue();
+    assertThat(joined.toString().equals("before " + Json.print(message) + " après")).isTrue();
+    assertThat(announced).isZero();
+  }
+
+  @Test
+  void aLargeMessageIsMeasuredAndBegunWithoutPrintingItsValues() {
+    Message large =
+        RangeResponse.newBuilder().addAllKvs(Collections.nCopies(8, keyValue(8 << 20))).build();
+    var _ = new JsonChunks("", large, "").next(); // Loading classes allocates too.
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    JsonChunks text = new JsonChunks("", large, "");
+    long length = text.countRemainingBytes();
+    var _ = text.next();
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(2L << 20);
+    assertThat(length).isGreaterThan(64L << 20);
   }
 }
