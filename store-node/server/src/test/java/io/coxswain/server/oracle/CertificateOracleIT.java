@@ -4,7 +4,8 @@ import static io.coxswain.server.base.tls.TestCertificate.authority;
 import static io.coxswain.server.base.tls.TestCertificate.leaf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.RealEtcd;
@@ -29,20 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CertificateOracleIT {
   private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
-  /// Whether Coxswain accepts what etcd does not, or the reverse. `docs/etcd-differences.md` has the reasons.
-  private static final Map<String, Boolean> DIFFERENCES =
-      Map.of("a key usage without digitalSignature", false, "nsCertType server", false);
-
-  /// etcd also compares a peer's names with its source address.
-  private static final Map<String, Boolean> PEER_DIFFERENCES =
-      ImmutableMap.<String, Boolean>builder()
-          .putAll(DIFFERENCES)
-          .put("a name that the root permits", true)
-          .put("a name that the intermediate permits", true)
-          .buildOrThrow();
-
   @TempDir Path directory;
-  private final ClientCertificates clients = new ClientCertificates();
+  private final ClientCertificates clients = new ClientCertificates().withOddLeaves();
   private final TestCertificate good = leaf("good").signedBy(clients.root);
   private Server etcd;
   private Server ours;
@@ -115,7 +104,7 @@ class CertificateOracleIT {
 
   private boolean serves(Server server, String version, TestCertificate expected) {
     try {
-      return new TlsProbe(clients.root, good, version)
+      return new TlsProbe(good, version)
           .get(server.clients.number, server.clients.protocol)
           .equals(Optional.of(expected.certificate()));
     } catch (IOException | GeneralSecurityException notListeningYet) {
@@ -125,9 +114,7 @@ class CertificateOracleIT {
 
   private boolean accepts(Port port, String version, TestCertificate client) {
     try {
-      return new TlsProbe(clients.root, client, version)
-          .get(port.number, port.protocol)
-          .isPresent();
+      return new TlsProbe(client, version).get(port.number, port.protocol).isPresent();
     } catch (IOException | GeneralSecurityException notConnected) {
       throw new AssertionError(notConnected);
     }
@@ -135,8 +122,13 @@ class CertificateOracleIT {
 
   @Test
   void clientsAndPeersAreAcceptedAsByEtcdAndRejectionsAreExplained() throws Exception {
-    requireSameVerdicts(ours.clients, etcd.clients, DIFFERENCES);
-    requireSameVerdicts(ours.peers, etcd.peers, PEER_DIFFERENCES);
+    requireSameVerdicts(ours.clients, etcd.clients, Map.of());
+    // etcd also compares a peer's names with its source address.
+    requireSameVerdicts(
+        ours.peers,
+        etcd.peers,
+        Maps.toMap(
+            Sets.filter(clients.cases.keySet(), name -> name.endsWith(" permits")), _ -> true));
     assertThat(ours.process.log())
         .contains(
             "the certificate expired at",
@@ -146,8 +138,11 @@ class CertificateOracleIT {
             "ignoring cipher suites")
         .doesNotContain("OpenSslEngine", "Exception");
 
-    for (String type : List.of("secp521r1", "Ed25519")) {
-      TestCertificate client = leaf(type).key(type).signedBy(clients.root);
+    for (String type : List.of("RSA2048", "secp521r1", "Ed25519")) {
+      TestCertificate client =
+          (type.equals("RSA2048") ? ClientCertificates.withoutSignatureUsage() : leaf(type))
+              .key(type)
+              .signedBy(clients.root);
       for (String version : VERSIONS) {
         assertThat(accepts(etcd.clients, version, client))
             .as("etcd, %s, %s", type, version)
@@ -160,7 +155,7 @@ class CertificateOracleIT {
       }
     }
     // Those keys have made the member use the JDK's TLS instead of BoringSSL.
-    requireSameVerdicts(ours.clients, etcd.clients, DIFFERENCES);
+    requireSameVerdicts(ours.clients, etcd.clients, Map.of());
   }
 
   private void requireSameVerdicts(Port own, Port theirs, Map<String, Boolean> known) {
@@ -175,6 +170,7 @@ class CertificateOracleIT {
         }
       }
       assertThat(verdicts).containsEntry("secp256r1", true).containsEntry("an expired root", false);
+      assertThat(verdicts).containsEntry(ClientCertificates.ODD + "two intermediates", true);
       assertThat(differences).as(version).containsExactlyInAnyOrderEntriesOf(known);
     }
   }
@@ -186,6 +182,9 @@ class CertificateOracleIT {
       install(own.chainPem(), own.traditionalKeyPem());
       awaitServed(own, type);
     }
+    TestCertificate nameless = leaf("none").withoutSubject().signedBy(clients.root);
+    install(nameless.chainPem(), nameless.keyPem());
+    awaitServed(nameless, "a certificate without a subject");
     TestCertificate intermediate = authority("intermediate").signedBy(clients.root);
     for (String layout :
         List.of(

@@ -1,7 +1,5 @@
 package io.coxswain.server.oracle;
 
-import static io.coxswain.server.base.tls.TestCertificate.authority;
-import static io.coxswain.server.base.tls.TestCertificate.leaf;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.anyExtendedKeyUsage;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
@@ -11,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
@@ -20,17 +19,58 @@ import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
 
 /// Certificates that clients and peers bring, good and bad, and the CA bundle that goes with them.
 final class ClientCertificates {
+  static final String ODD = "odd: ";
+
+  private String prefix = "";
+  private UnaryOperator<TestCertificate.Builder> oddity = leaf -> leaf;
   private final List<TestCertificate> trusted = new ArrayList<>();
 
   final TestCertificate root = trust(authority("root").selfSigned());
   final Map<String, TestCertificate> cases = new LinkedHashMap<>();
 
   ClientCertificates() {
+    addCases();
+    add("no subject", leaf("none").withoutSubject());
+  }
+
+  /// Repeats the cases with leaves that have no subject and a Netscape type for e-mail. Tolerating
+  /// those must not turn off any other check.
+  ClientCertificates withOddLeaves() {
+    prefix = ODD;
+    oddity =
+        leaf ->
+            leaf.withoutSubject()
+                .with(
+                    MiscObjectIdentifiers.netscapeCertType,
+                    new NetscapeCertType(NetscapeCertType.smime));
+    addCases();
+    return this;
+  }
+
+  static TestCertificate.Builder withoutSignatureUsage() {
+    return TestCertificate.leaf("encipher")
+        .critical(Extension.keyUsage, new KeyUsage(KeyUsage.keyEncipherment));
+  }
+
+  private TestCertificate.Builder leaf(String name) {
+    return oddity.apply(TestCertificate.leaf(name));
+  }
+
+  private TestCertificate.Builder authority(String name) {
+    return TestCertificate.authority(prefix + name);
+  }
+
+  private void put(String name, TestCertificate certificate) {
+    cases.put(prefix + name, certificate);
+  }
+
+  private void addCases() {
     keys();
     usages();
     validity();
@@ -48,11 +88,11 @@ final class ClientCertificates {
   }
 
   private void add(String name, TestCertificate.Builder certificate) {
-    cases.put(name, certificate.signedBy(root));
+    put(name, certificate.signedBy(root));
   }
 
   private void addUnder(String name, TestCertificate issuer) {
-    cases.put(name, leaf(name).signedBy(issuer));
+    put(name, leaf(name).signedBy(issuer));
   }
 
   private void keys() {
@@ -62,6 +102,7 @@ final class ClientCertificates {
     addUnder("an RSA CA", trust(authority("rsa").key("RSA2048").selfSigned()));
     addUnder("an Ed25519 intermediate", authority("ed").key("Ed25519").signedBy(root));
     add("signed with SHA-512", leaf("sha512").digest("SHA512"));
+    add("signed with SHA-224", leaf("sha224").digest("SHA224"));
     add("signed with SHA-1", leaf("sha1").digest("SHA1"));
   }
 
@@ -77,9 +118,20 @@ final class ClientCertificates {
             .critical(
                 Extension.keyUsage,
                 new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)));
+    add("server-gated cryptography only", leaf("g").usage(KeyPurposeId.id_kp_msSGC));
+    add("a negative serial number", leaf("minus").negativeSerial());
     add(
-        "a key usage without digitalSignature",
-        leaf("e").critical(Extension.keyUsage, new KeyUsage(KeyUsage.keyEncipherment)));
+        "a critical nsCertType",
+        leaf("cns")
+            .critical(
+                MiscObjectIdentifiers.netscapeCertType,
+                new NetscapeCertType(NetscapeCertType.sslClient)));
+    addUnder(
+        "an unknown critical extension in the root",
+        trust(
+            authority("strange")
+                .critical(new ASN1ObjectIdentifier("1.2.3.4"), DERNull.INSTANCE)
+                .selfSigned()));
     add(
         "nsCertType server",
         leaf("ns")
@@ -98,28 +150,32 @@ final class ClientCertificates {
     addUnder("an expired root", trust(authority("old root").valid(-2, -1).selfSigned()));
     addUnder("a future root", trust(authority("new root").valid(1, 2).selfSigned()));
     addUnder("an expired intermediate", authority("old sub").valid(-2, -1).signedBy(root));
-    cases.put("expired and in the bundle", trust(leaf("pinned old").valid(-2, -1).selfSigned()));
+    put("expired and in the bundle", trust(leaf("pinned old").valid(-2, -1).selfSigned()));
   }
 
   private void chains() {
     TestCertificate upper = authority("upper").signedBy(root);
     TestCertificate lower = authority("lower").signedBy(upper);
     TestCertificate deep = leaf("deep").signedBy(lower);
-    cases.put("two intermediates", deep);
-    cases.put(
+    put("two intermediates", deep);
+    put(
         "intermediates out of order",
         deep.withChain(deep.certificate(), upper.certificate(), lower.certificate()));
-    cases.put("a missing intermediate", deep.withChain(deep.certificate(), lower.certificate()));
+    put("a missing intermediate", deep.withChain(deep.certificate(), lower.certificate()));
     TestCertificate plain = leaf("plain").signedBy(root);
-    cases.put("the root in the chain", plain.withChain(plain.certificate(), root.certificate()));
+    put("the root in the chain", plain.withChain(plain.certificate(), root.certificate()));
     TestCertificate foreign = authority("foreign").selfSigned();
     addUnder("an unknown CA", foreign);
-    addUnder("another CA of the root's name", authority("root").selfSigned());
+    addUnder("another CA of the root's name", TestCertificate.authority("root").selfSigned());
     addUnder("only the intermediate in the bundle", trust(authority("listed").signedBy(foreign)));
-    addUnder("signed by a leaf", plain);
-    addUnder("signed by a leaf in the bundle", trust(leaf("no ca").selfSigned()));
-    cases.put("self-signed", leaf("self").selfSigned());
-    cases.put("self-signed and in the bundle", trust(leaf("pinned").selfSigned()));
+    addUnder("signed by a leaf", TestCertificate.leaf("signer").signedBy(root));
+    addUnder(
+        "signed by a leaf in the bundle",
+        trust(TestCertificate.leaf(prefix + "no ca").selfSigned()));
+    put("self-signed", leaf("self").selfSigned());
+    put(
+        "self-signed and in the bundle",
+        trust(TestCertificate.leaf(prefix + "pinned").selfSigned()));
   }
 
   private void constraints() {
@@ -131,13 +187,12 @@ final class ClientCertificates {
             null);
     GeneralName permitted = new GeneralName(GeneralName.dNSName, "a.example.com");
     GeneralName other = new GeneralName(GeneralName.dNSName, "example.org");
-    for (String place : List.of("root", "intermediate")) {
+    for (String place : List.of("root", "intermediate", "trusted intermediate")) {
       TestCertificate named =
           issue(
               place, authority("named " + place).critical(Extension.nameConstraints, onlyExample));
-      cases.put("a name that the " + place + " excludes", leaf("o").names(other).signedBy(named));
-      cases.put(
-          "a name that the " + place + " permits", leaf("p").names(permitted).signedBy(named));
+      put("a name that the " + place + " excludes", leaf("o").names(other).signedBy(named));
+      put("a name that the " + place + " permits", leaf("p").names(permitted).signedBy(named));
       TestCertificate last =
           issue(
               place,
@@ -152,6 +207,10 @@ final class ClientCertificates {
   }
 
   private TestCertificate issue(String place, TestCertificate.Builder authority) {
-    return place.equals("root") ? trust(authority.selfSigned()) : authority.signedBy(root);
+    return switch (place) {
+      case "root" -> trust(authority.selfSigned());
+      case "intermediate" -> authority.signedBy(root);
+      default -> trust(authority.signedBy(authority("unlisted").selfSigned()));
+    };
   }
 }

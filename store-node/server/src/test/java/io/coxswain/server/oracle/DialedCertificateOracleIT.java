@@ -27,12 +27,7 @@ class DialedCertificateOracleIT {
   /// Whether Coxswain accepts what etcd does not, or the reverse. `docs/etcd-differences.md` has the reasons.
   private static final Map<String, Boolean> DIFFERENCES =
       Map.of(
-          "a key usage without digitalSignature",
-          false,
-          BY_NAME + "only the common name",
-          true,
-          BY_NAME + "the common name and an address",
-          true);
+          BY_NAME + "only the common name", true, BY_NAME + "the common name and an address", true);
 
   @TempDir Path directory;
   private final ClientCertificates certificates = new ClientCertificates();
@@ -40,6 +35,8 @@ class DialedCertificateOracleIT {
   @Test
   void peersAreAcceptedAsByEtcdAndRejectionsAreExplained() throws Exception {
     addNames();
+    certificates.cases.put(
+        BY_NAME + "a partial wildcard", named("local*").signedBy(certificates.root));
     TestCertificate own = leaf("own").signedBy(certificates.root);
     Files.writeString(directory.resolve("ca.pem"), certificates.bundle());
     Files.writeString(directory.resolve("own.pem"), own.chainPem() + own.keyPem());

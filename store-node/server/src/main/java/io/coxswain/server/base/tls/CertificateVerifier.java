@@ -1,5 +1,6 @@
 package io.coxswain.server.base.tls;
 
+import com.google.common.net.InetAddresses;
 import io.coxswain.certificates.HostNames;
 import io.coxswain.server.base.config.TlsSettings;
 import io.coxswain.server.base.tls.HandshakeFailure.Kind;
@@ -60,7 +61,9 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
       throws CertificateException {
     // Do not pass the engine: the JDK would then limit the CAs' signature algorithms to those that
     // BoringSSL offers.
-    verify(rejectionCausesFor(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(chain, authType));
+    X509Certificate[] lenient = LenientLeaf.replaceIn(chain);
+    verify(
+        rejectionCausesFor(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(lenient, authType));
   }
 
   @Override
@@ -70,17 +73,26 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     verify(
         causes,
         jdk -> {
-          try {
-            jdk.checkServerTrusted(chain, authType, engine);
-          } catch (CertificateException _) {
-            // Retry without the engine, which makes the JDK reject CA signature algorithms that
-            // BoringSSL does not offer. The JDK then skips the host name check, so do that here.
-            jdk.checkServerTrusted(chain, authType);
-            if (!HostNames.coversHost(chain[0], engine.getPeerHost())) {
-              throw new Rejection(causes.hostNameFailure(engine.getPeerHost()));
-            }
+          // Without the engine, the JDK skips the host name check.
+          jdk.checkServerTrusted(LenientLeaf.replaceIn(chain), authType);
+          String host = engine.getPeerHost().replaceFirst("\\.$", "");
+          if (!HostNames.coversHost(chain[0], host)
+              && !isTrustedByCommonName(jdk, chain, authType, engine)) {
+            throw new Rejection(causes.hostNameFailure(host));
           }
         });
+  }
+
+  /// Whether the certificate has no DNS name and the JDK accepts its common name as the dialed host.
+  /// etcd rejects such a peer, but a cluster of an earlier release may depend on it.
+  private static boolean isTrustedByCommonName(
+      X509ExtendedTrustManager jdk, X509Certificate[] chain, String authType, SSLEngine engine) {
+    try {
+      jdk.checkServerTrusted(chain, authType, engine);
+      return HostNames.listAll(chain[0]).stream().allMatch(InetAddresses::isInetAddress);
+    } catch (CertificateException _) {
+      return false;
+    }
   }
 
   private RejectionCauses rejectionCausesFor(X509Certificate[] chain, Usage usage) {

@@ -99,10 +99,11 @@ record Material(
     }
   }
 
-  /// Whether any certificate has a key type that only the JDK's TLS provider supports.
+  /// Whether any certificate has a key that only the JDK's TLS provider supports.
   boolean needsJdk() {
     return Stream.of(own.chain, outgoing.chain, authorities)
-        .flatMap(List::stream)
-        .anyMatch(KeyType::needsJdk);
+            .flatMap(List::stream)
+            .anyMatch(KeyType::needsJdk)
+        || Stream.of(own.leaf(), outgoing.leaf()).anyMatch(ProviderChoice::lacksSignatureUsage);
   }
 }

@@ -9,10 +9,10 @@ import java.time.Duration;
 
 /// Chooses the TLS implementation for a connection. Thread-safe.
 ///
-/// BoringSSL uses a quarter less CPU per call, but only the JDK accepts P-521 and Ed25519 keys. A
-/// client's key type is unknown when the choice is made, so a host whose handshake may have failed
-/// because of it gets the JDK for a while. Once such a key has been verified, all connections use
-/// the JDK.
+/// BoringSSL uses a quarter less CPU per call, but only the JDK accepts P-521 and Ed25519 keys, and
+/// keys whose usage lacks `digitalSignature`. A client's key is unknown when the choice is made, so a
+/// host whose handshake may have failed because of it gets the JDK for a while. Once such a key has
+/// been verified, all connections use the JDK.
 final class ProviderChoice {
   private static final int HOSTS_MAX = 256;
 
@@ -44,8 +44,14 @@ final class ProviderChoice {
   }
 
   void onVerified(X509Certificate leaf) {
-    if (KeyType.needsJdk(leaf)) {
+    if (KeyType.needsJdk(leaf) || lacksSignatureUsage(leaf)) {
       keySeen = true;
     }
+  }
+
+  /// Whether the certificate has a key usage without `digitalSignature`.
+  static boolean lacksSignatureUsage(X509Certificate leaf) {
+    boolean[] usage = leaf.getKeyUsage();
+    return usage != null && !usage[0];
   }
 }

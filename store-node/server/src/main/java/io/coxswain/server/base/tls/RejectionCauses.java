@@ -70,17 +70,21 @@ record RejectionCauses(
               .formatted(side.caFlag()));
     }
     if (!usage.isAllowedBy(chain.getFirst())) {
-      return failure(
-          Kind.WRONG_USAGE,
-          "the certificate lacks the extended key usage " + usage,
-          side == TlsSide.PEERS
-              ? "issue peer certificates for both serverAuth and clientAuth"
-              : "issue it for " + usage);
+      return usageFailure();
     }
     return failure(
         Kind.INVALID,
         "the certificate is invalid: " + Throwables.getRootCause(rejection).getMessage(),
         "inspect it with openssl x509 -noout -text, and issue it again");
+  }
+
+  HandshakeFailure usageFailure() {
+    return failure(
+        Kind.WRONG_USAGE,
+        "the certificate lacks the extended key usage " + usage,
+        side == TlsSide.PEERS
+            ? "issue peer certificates for both serverAuth and clientAuth"
+            : "issue it for " + usage);
   }
 
   HandshakeFailure hostNameFailure(String host) {

@@ -31,6 +31,12 @@ public final class TlsContexts {
   private static final Duration WARNED_BEFORE = Duration.ofDays(30);
   private static final Duration WARNED_EVERY = Duration.ofDays(1);
 
+  static {
+    LenientCertificateFactory.install();
+    // The JDK fails a handshake whose server name has an underscore. Members do not use that name.
+    System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
+  }
+
   private final TlsSide side;
   private final TlsSettings settings;
   private final PemFiles files;

@@ -82,9 +82,15 @@ final class PeerNames extends NameResolverProvider {
       this.blocking = blocking;
     }
 
+    /// Omits the port if `java.net.URI` does not recognize the host. gRPC would otherwise verify the
+    /// certificate against the host and port together.
     @Override
     public String getServiceAuthority() {
-      return authority;
+      try {
+        return new URI(null, authority, null, null, null).parseServerAuthority().getAuthority();
+      } catch (URISyntaxException unrecognized) {
+        return authority.substring(0, authority.lastIndexOf(':'));
+      }
     }
 
     @Override

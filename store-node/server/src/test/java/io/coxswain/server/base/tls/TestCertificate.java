@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.CRLReason;
@@ -50,6 +51,10 @@ import org.jspecify.annotations.Nullable;
 public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
   private static final AtomicLong SERIALS = new AtomicLong();
   private static final GeneralName LOOPBACK = new GeneralName(GeneralName.iPAddress, "127.0.0.1");
+
+  static {
+    LenientCertificateFactory.install();
+  }
 
   /// A P-256 certificate for 127.0.0.1 that is valid now.
   public static Builder leaf(String commonName) {
@@ -142,7 +147,9 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
 
   /// The properties of a certificate that is not signed yet.
   public static final class Builder {
-    private final X500Name subject;
+    private final X500Name commonName;
+    private X500Name subject;
+    private BigInteger serial = BigInteger.valueOf(SERIALS.incrementAndGet());
     private final Map<ASN1ObjectIdentifier, Value> extensions = new LinkedHashMap<>();
     private String keyType = "secp256r1";
     private String digest = "SHA256";
@@ -152,12 +159,23 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
     private record Value(boolean critical, ASN1Encodable content) {}
 
     private Builder(String commonName) {
-      subject = new X500Name("CN=" + commonName);
+      this.commonName = new X500Name("CN=" + commonName);
+      subject = this.commonName;
     }
 
     /// @param type a curve such as `secp384r1`, `RSA` with its bits, `Ed25519` or `Ed448`
     public Builder key(String type) {
       keyType = type;
+      return this;
+    }
+
+    public Builder withoutSubject() {
+      subject = new X500Name(new RDN[0]);
+      return this;
+    }
+
+    public Builder negativeSerial() {
+      serial = serial.negate();
       return this;
     }
 
@@ -211,10 +229,10 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
         var builder =
             new JcaX509v3CertificateBuilder(
                 issuer == null
-                    ? subject
+                    ? commonName
                     : X500Name.getInstance(
                         issuer.certificate().getSubjectX500Principal().getEncoded()),
-                BigInteger.valueOf(SERIALS.incrementAndGet()),
+                serial,
                 Date.from(Instant.now().plus(Duration.ofDays(fromDay))),
                 Date.from(Instant.now().plus(Duration.ofDays(untilDay))),
                 subject,

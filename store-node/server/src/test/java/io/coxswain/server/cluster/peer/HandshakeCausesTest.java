@@ -34,6 +34,7 @@ import java.util.Optional;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,19 @@ class HandshakeCausesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"secp256r1", "Ed25519"})
+  void hostNamesThatOnlyGoParsesAreVerified(String key) throws IOException {
+    TlsContexts caller = member(leaf("caller").key(key).signedBy(root));
+    for (String host : List.of("stack_etcd", "etcd_1.stack_net.test", "etcd.1a")) {
+      GeneralName name = new GeneralName(GeneralName.dNSName, host);
+      int port = listen(Optional.of(member(leaf("a").names(name).signedBy(root))));
+      assertThat(call(caller, host, port).toString()).contains("UNIMPLEMENTED");
+      assertThat(call(caller, "x" + host, port).getDescription())
+          .contains("not valid for x" + host + ": its SANs");
+    }
+  }
+
   @Test
   void aMemberWithoutTlsIsNamed() throws IOException {
     assertThat(call(member(leaf("a").signedBy(root)), listen(Optional.empty())).getDescription())
@@ -92,8 +106,18 @@ class HandshakeCausesTest {
   @ParameterizedTest
   @ValueSource(strings = {"secp521r1", "Ed25519"})
   void membersWithDifferentTypesOfKeysConnect(String key) throws IOException {
+    requireConnectionsBothWays(leaf("changed").key(key));
+  }
+
+  @Test
+  void aMemberWhoseKeyUsageLacksSignaturesConnects() throws IOException {
+    requireConnectionsBothWays(
+        leaf("changed").critical(Extension.keyUsage, new KeyUsage(KeyUsage.keyEncipherment)));
+  }
+
+  private void requireConnectionsBothWays(TestCertificate.Builder unusual) throws IOException {
     TlsContexts usual = member(leaf("usual").signedBy(root));
-    TlsContexts changed = member(leaf("changed").key(key).signedBy(root));
+    TlsContexts changed = member(unusual.signedBy(root));
     int usualPort = listen(Optional.of(usual));
     assertThat(call(changed, usualPort).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     Status again = call(changed, usualPort);
@@ -139,10 +163,17 @@ class HandshakeCausesTest {
   }
 
   private Status call(TlsContexts caller, int port) {
+    return call(caller, "127.0.0.1", port);
+  }
+
+  private Status call(TlsContexts caller, String host, int port) {
     PeerSettings settings = PeerSettings.of(1 << 20, 0, new Deadlines(Duration.ofSeconds(10)));
     ManagedChannel channel =
         new Dialer(settings, Optional.of(caller))
-            .newChannel(URI.create("https://127.0.0.1:" + port), Optional::empty, loops.bulkLoop());
+            .newChannel(
+                URI.create("https://" + host + ":" + port),
+                () -> Optional.of(InetAddress.ofLiteral("127.0.0.1")),
+                loops.bulkLoop());
     try {
       return Status.fromThrowable(
           catchThrowable(() ->
