@@ -194,6 +194,8 @@ public final class S3Store implements ObjectStore {
   public void delete(String key) throws IOException {
     try {
       client.deleteObject(delete -> delete.bucket(bucket).key(prefix + key));
+    } catch (NoSuchKeyException _) {
+      // Unlike S3, Google Cloud Storage reports an object that is already deleted.
     } catch (SdkException | UncheckedIOException failed) {
       throw toStorageFailure("cleaned up", failed);
     }

@@ -99,6 +99,34 @@ class ObjectStoreIT {
     }
   }
 
+  @Test
+  void deletingAMissingObjectSucceedsUnlessTheBucketIsMissing() throws IOException {
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0,
+            "/",
+            exchange -> {
+              try (exchange) {
+                boolean known = exchange.getRequestURI().getPath().startsWith("/bucket/");
+                String error =
+                    "<Error><Code>%s</Code></Error>"
+                        .formatted(known ? "NoSuchKey" : "NoSuchBucket");
+                exchange.sendResponseHeaders(404, 0);
+                exchange.getResponseBody().write(error.getBytes(UTF_8));
+              }
+            });
+    server.start();
+    try {
+      S3Settings settings = settings(server.getAddress().getPort(), null);
+      new S3Store("bucket", settings).delete("gone");
+      assertThatThrownBy(() -> new S3Store("typo", settings).delete("gone"))
+          .hasMessageContaining("NoSuchBucket");
+    } finally {
+      server.stop(0);
+    }
+  }
+
   /// A server that does not read the body closes the connection while the client still writes.
   @ParameterizedTest
   @CsvSource({"2, true", "7, false", "9, false"})
