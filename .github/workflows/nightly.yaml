@@ -35,6 +35,10 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      # For clients/applications.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       # Without SUDO_USER, every check builds as root, and none meets files of another owner.
       # SUDO_UID stays, because Git needs it to trust the runner's checkout.
       # The runner's cargo finds its toolchain through RUSTUP_HOME.

@@ -185,6 +185,33 @@ class Python(Suite):
                     PATH=f"{folder}:{os.environ['PATH']}", PYTHONPATH=str(source / "etcd3"), TEST_ETCD_VERSION="v3.7.3")
 
 
+class Application(Suite):
+    """A check in applications.py. Its program is installed in the directory `env`."""
+
+    def play(self, system: str, folder: pathlib.Path) -> None:
+        run("python3", HERE / "applications.py", self.home.name, system, folder,
+            PATH=f"{self.home / 'env/bin'}:{os.environ['PATH']}", PYTHONPATH=str(ROOT / "testing/bench"))
+
+
+class CondaApplication(Application):
+    VERSIONS = {"traefik": "3.7.1", "vault": "2.0.1"}
+
+    def prepare(self) -> None:
+        name, version = self.home.name, self.VERSIONS[self.home.name]
+        if any(self.home.glob(f"env/conda-meta/{name}-{version}-*")):
+            return
+        if not shutil.which("micromamba"):
+            raise SystemExit(f"{name} comes from conda-forge: put micromamba on the PATH")
+        run("micromamba", "create", "--quiet", "--yes", "--prefix", self.home / "env", "--override-channels", "--channel=conda-forge", f"{name}={version}")
+
+
+class Etcd3gw(Application):
+    def prepare(self) -> None:
+        run(sys.executable, "-m", "venv", self.home / "env")
+        run(self.home / "env/bin/pip", "install", "-q", "etcd3gw==2.8.0")
+
+
 SUITES = {
     "clientv3": ClientV3, "redirect": Redirect, "jetcd": Jetcd, "node": Node, "apisix": Apisix,
-    "coredns": CoreDns, "vitess": Vitess, "rust": Rust, "python": Python}
+    "coredns": CoreDns, "vitess": Vitess, "rust": Rust, "python": Python,
+    "traefik": CondaApplication, "vault": CondaApplication, "etcd3gw": Etcd3gw}
