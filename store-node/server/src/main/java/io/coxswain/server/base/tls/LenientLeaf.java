@@ -5,25 +5,18 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A view of a leaf certificate for the JDK's chain validation. It hides three properties that Go
+/// A view of a leaf certificate for the JDK's checks. It hides three properties that Go
 /// ignores and the JDK enforces: the key usage, the Netscape certificate type and an empty subject.
 final class LenientLeaf extends ForwardingCertificate {
   private static final long serialVersionUID = 1;
   private static final String NETSCAPE_CERT_TYPE = "2.16.840.1.113730.1.1";
 
-  private final byte[] parsableEncoding;
-
-  private LenientLeaf(X509Certificate leaf) throws CertificateEncodingException {
+  LenientLeaf(X509Certificate leaf) {
     super(leaf);
-    Optional<SubjectlessCertificate> subjectless =
-        leaf.getSubjectX500Principal().getName().isEmpty()
-            ? SubjectlessCertificate.parse(leaf.getEncoded())
-            : Optional.empty();
-    parsableEncoding = subjectless.map(ForwardingCertificate::delegate).orElse(leaf).getEncoded();
   }
 
   /// Returns a copy of `chain` that starts with the view of its leaf.
-  static X509Certificate[] replaceIn(X509Certificate[] chain) throws CertificateEncodingException {
+  static X509Certificate[] replaceIn(X509Certificate[] chain) {
     // Not a clone, because the array may have a narrower element type.
     X509Certificate[] copy = new X509Certificate[chain.length];
     System.arraycopy(chain, 0, copy, 0, chain.length);
@@ -43,7 +36,12 @@ final class LenientLeaf extends ForwardingCertificate {
 
   /// The JDK's validator parses these bytes again to read the extensions.
   @Override
-  public byte[] getEncoded() {
-    return parsableEncoding.clone();
+  public byte[] getEncoded() throws CertificateEncodingException {
+    byte[] original = delegate().getEncoded();
+    Optional<SubjectlessCertificate> subjectless =
+        getSubjectX500Principal().getName().isEmpty()
+            ? SubjectlessCertificate.parse(original)
+            : Optional.empty();
+    return subjectless.isPresent() ? subjectless.get().delegate().getEncoded() : original;
   }
 }

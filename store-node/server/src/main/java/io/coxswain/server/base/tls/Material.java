@@ -78,7 +78,8 @@ record Material(
     }
     PrivateKey key = read(keyFlag, pair.keyFile(), files::key);
     ChainAndKey found = new ChainAndKey(chain, key);
-    if (!verified.contains(found) && !new KeyedCertificate(chain.getFirst(), key).keyMatches()) {
+    if (!verified.contains(found)
+        && !new KeyedCertificate(new LenientLeaf(chain.getFirst()), key).keyMatches()) {
       throw new IOException(
           "%s: the key in %s does not match the certificate in %s (%s); in a chain, the member's own certificate comes first"
               .formatted(keyFlag, pair.keyFile(), pair.certFile(), certFlag));

@@ -89,7 +89,7 @@ class HandshakeCausesTest {
     TlsContexts caller = member(leaf("caller").key(key).signedBy(root));
     for (String host : List.of("stack_etcd", "etcd_1.stack_net.test", "etcd.1a")) {
       GeneralName name = new GeneralName(GeneralName.dNSName, host);
-      int port = listen(Optional.of(member(leaf("a").names(name).signedBy(root))));
+      int port = listen(Optional.of(member(leaf("a").key(key).names(name).signedBy(root))));
       assertThat(call(caller, host, port).toString()).contains("UNIMPLEMENTED");
       assertThat(call(caller, "x" + host, port).getDescription())
           .contains("not valid for x" + host + ": its SANs");
