@@ -27,8 +27,14 @@ final class Evidence {
 
   /// Writes down everything about a cluster that is about to be deleted.
   static void gather(KubernetesClient kubernetes, String namespace, String cluster) {
+    gather(kubernetes, namespace, cluster, "");
+  }
+
+  /// @param filePrefix distinguishes StoreClusters that have the same name
+  static void gather(
+      KubernetesClient kubernetes, String namespace, String cluster, String filePrefix) {
     write(
-        cluster + ".yaml",
+        filePrefix + cluster + ".yaml",
         () ->
             Serialization.asYaml(
                 kubernetes
@@ -37,19 +43,20 @@ final class Evidence {
                     .withName(cluster)
                     .get()));
     write(
-        cluster + "-events.txt",
+        filePrefix + cluster + "-events.txt",
         () ->
             kubernetes.v1().events().inNamespace(namespace).list().getItems().stream()
                 .filter(event -> about(event).startsWith(cluster))
                 .sorted(Comparator.comparing(event -> event.getMetadata().getCreationTimestamp()))
                 .map(Evidence::line)
                 .collect(Collectors.joining("\n")));
-    logs(kubernetes, namespace, cluster + "-", OwnContainer::name);
-    logs(kubernetes, TestBed.OPERATOR_NAMESPACE, "", _ -> "operator");
-    logs(kubernetes, namespace, "coxswain-", _ -> "operator");
+    logs(filePrefix, kubernetes, namespace, cluster + "-", OwnContainer::name);
+    logs(filePrefix, kubernetes, TestBed.OPERATOR_NAMESPACE, "", _ -> "operator");
+    logs(filePrefix, kubernetes, namespace, "coxswain-", _ -> "operator");
   }
 
   private static void logs(
+      String filePrefix,
       KubernetesClient kubernetes,
       String namespace,
       String prefix,
@@ -59,7 +66,7 @@ final class Evidence {
       String name = pod.getMetadata().getName();
       if (name.startsWith(prefix)) {
         write(
-            name + ".log",
+            filePrefix + name + ".log",
             () ->
                 kubernetes
                     .pods()

@@ -36,7 +36,7 @@ final class Load implements AutoCloseable {
   /// What one load has written is no part of another's history.
   private static final AtomicInteger LOADS = new AtomicInteger();
 
-  private final RegisterHistory history = new RegisterHistory();
+  private final RegisterHistory history;
   private final Supplier<List<String>> endpoints;
   private final Function<String, ManagedChannel> connector;
   private final List<Thread> clients = new ArrayList<>();
@@ -47,7 +47,11 @@ final class Load implements AutoCloseable {
   private OptionalLong lastWriteNanos = OptionalLong.empty();
   private long longestGapNanos;
 
-  private Load(Supplier<List<String>> endpoints, Function<String, ManagedChannel> connector) {
+  private Load(
+      RegisterHistory history,
+      Supplier<List<String>> endpoints,
+      Function<String, ManagedChannel> connector) {
+    this.history = history;
     this.endpoints = endpoints;
     this.connector = connector;
   }
@@ -63,7 +67,16 @@ final class Load implements AutoCloseable {
   /// The same over connections of another kind.
   static Load start(
       int writers, Supplier<List<String>> endpoints, Function<String, ManagedChannel> connector) {
-    Load load = new Load(endpoints, connector);
+    return start(new RegisterHistory(), writers, endpoints, connector);
+  }
+
+  /// Adds to the history of earlier loads, so that [#stop] also reads their registers.
+  static Load start(
+      RegisterHistory history,
+      int writers,
+      Supplier<List<String>> endpoints,
+      Function<String, ManagedChannel> connector) {
+    Load load = new Load(history, endpoints, connector);
     int number = LOADS.getAndIncrement();
     for (int i = 0; i < writers; i++) {
       Register register = new Register("load/%d/%d".formatted(number, i));

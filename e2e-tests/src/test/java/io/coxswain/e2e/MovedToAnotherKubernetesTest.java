@@ -24,11 +24,6 @@ class MovedToAnotherKubernetesTest {
       update: {minStableSeconds: 5}
       """;
 
-  /// Six members share the cores of one machine, so they compile less.
-  private static final String POD =
-      "pod: {env: [{name: COXSWAIN_STORE_WARM_UP, value: \"off\"}, {name: COXSWAIN_STORE_JAVA_OPTS,"
-          + " value: \"-XX:TieredStopAtLevel=1\"}]}";
-
   private final SecondKubernetes second = SecondKubernetes.unused();
 
   @BeforeEach
@@ -56,7 +51,7 @@ class MovedToAnotherKubernetesTest {
   private void move(Site source, Site target) {
     String sourceUrl = expose(source);
     String targetUrl = expose(target);
-    source.store().createAgain(SPEC + POD);
+    source.store().createAgain(SPEC + StoreUnderTest.LOW_CPU_POD);
     source.store().awaitReason("AuthReady", "AuthEnabled");
     StoreClusterStatus before = source.store().awaitSettled(MEMBERS);
     List<String> inTarget = new CopyOnWriteArrayList<>();
@@ -76,7 +71,7 @@ class MovedToAnotherKubernetesTest {
 
       TestBed.type(
           "kubectl coxswain add-site config -n old --site new --peer-url '%s' --replicas %d --target-namespace new | sed 's/^spec:$/&\\n  %s/' | kubectl --kubeconfig '%s' apply -f -"
-              .formatted(targetUrl, MEMBERS, POD, second.kubeconfig()));
+              .formatted(targetUrl, MEMBERS, StoreUnderTest.LOW_CPU_POD, second.kubeconfig()));
       target.awaitHealthy(2 * MEMBERS);
       // The clients stay on their old members until those are removed.
       inTarget.addAll(target.store().endpoints());
@@ -124,16 +119,7 @@ class MovedToAnotherKubernetesTest {
                   .formatted(site.name(), site.cluster(), ordinal))
           .create();
     }
-    String address =
-        kubernetes
-            .nodes()
-            .withName("node1")
-            .require()
-            .getStatus()
-            .getAddresses()
-            .getFirst()
-            .getAddress();
-    return "https://%s:3238{ordinal}".formatted(address);
+    return "https://%s:3238{ordinal}".formatted(TestBed.nodeAddress(kubernetes));
   }
 
   private static void reportGap(Load load, String when) {

@@ -52,16 +52,7 @@ final class Runbook {
 
   /// The same, each with its answer.
   static List<Exchange> exchanges(String page, String heading) {
-    List<String> lines = lines(page);
-    if (!lines.contains(heading)) {
-      throw new AssertionError("%s has no heading '%s'".formatted(page, heading));
-    }
-    String sameLevel = heading.substring(0, heading.indexOf(' ') + 1);
-    Deque<String> rest =
-        lines.stream()
-            .skip(lines.indexOf(heading) + 1L)
-            .takeWhile(line -> !line.startsWith(HEADING) && !line.startsWith(sameLevel))
-            .collect(Collectors.toCollection(ArrayDeque::new));
+    Deque<String> rest = section(page, heading);
     List<Exchange> exchanges = new ArrayList<>();
     while (!rest.isEmpty()) {
       String text = rest.removeFirst().strip();
@@ -72,6 +63,30 @@ final class Runbook {
       }
     }
     return exchanges;
+  }
+
+  /// The contents of the code blocks in one language below a heading.
+  static List<String> codeBlocks(String page, String heading, String language) {
+    Deque<String> rest = section(page, heading);
+    List<String> blocks = new ArrayList<>();
+    while (!rest.isEmpty()) {
+      if (rest.removeFirst().strip().equals(FENCE + language)) {
+        blocks.add(takeUpTo(FENCE, rest));
+      }
+    }
+    return blocks;
+  }
+
+  private static Deque<String> section(String page, String heading) {
+    List<String> lines = lines(page);
+    if (!lines.contains(heading)) {
+      throw new AssertionError("%s has no heading '%s'".formatted(page, heading));
+    }
+    String sameLevel = heading.substring(0, heading.indexOf(' ') + 1);
+    return lines.stream()
+        .skip(lines.indexOf(heading) + 1L)
+        .takeWhile(line -> !line.startsWith(HEADING) && !line.startsWith(sameLevel))
+        .collect(Collectors.toCollection(ArrayDeque::new));
   }
 
   static List<String> headings(String page) {

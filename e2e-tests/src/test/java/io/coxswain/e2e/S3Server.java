@@ -19,6 +19,12 @@ final class S3Server implements AutoCloseable {
 
   S3Server(KubernetesClient kubernetes, Path directory) throws IOException {
     this.directory = directory;
+    url = urlForPodsOf(kubernetes);
+    start();
+  }
+
+  /// The server's URL in the network of one local test cluster.
+  static String urlForPodsOf(KubernetesClient kubernetes) throws IOException {
     try (DatagramSocket towardsPods = new DatagramSocket()) {
       towardsPods.connect(
           new InetSocketAddress(
@@ -32,9 +38,8 @@ final class S3Server implements AutoCloseable {
                   .getPodIP(),
               PORT));
       String host = towardsPods.getLocalAddress().getHostAddress();
-      url = (host.contains(":") ? "http://[%s]:%d" : "http://%s:%d").formatted(host, PORT);
+      return (host.contains(":") ? "http://[%s]:%d" : "http://%s:%d").formatted(host, PORT);
     }
-    start();
   }
 
   String url() {

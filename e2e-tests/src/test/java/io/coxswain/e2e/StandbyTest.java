@@ -1,10 +1,10 @@
 package io.coxswain.e2e;
 
 import static io.coxswain.e2e.PluginTest.plugin;
+import static io.coxswain.e2e.StoreUnderTest.awaitPair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -181,21 +181,6 @@ class StandbyTest {
   private void pointWestAt(String address) {
     west.patch(
         "{\"spec\":{\"standby\":{\"remoteEndpoints\":[\"https://%s\"]}}}".formatted(address));
-  }
-
-  private static void awaitPair(StoreUnderTest primary, StoreUnderTest standby) {
-    awaitRole(primary, Role.PRIMARY);
-    awaitRole(standby, Role.STANDBY);
-  }
-
-  private static void awaitRole(StoreUnderTest store, Role role) {
-    store.await(
-        "a healthy " + role,
-        status ->
-            status.standby() != null
-                && status.standby().role() == role
-                && StoreUnderTest.is(status, "Ready", "True")
-                && StoreUnderTest.is(status, "ReplicationHealthy", "True"));
   }
 
   private ClientCertificate client(String name) {

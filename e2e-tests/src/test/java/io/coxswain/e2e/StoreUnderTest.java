@@ -1,6 +1,7 @@
 package io.coxswain.e2e;
 
 import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -19,6 +20,12 @@ import java.util.stream.Stream;
 /// One StoreCluster of a story: created, looked at, deleted with its volumes at the end.
 final class StoreUnderTest implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(6);
+
+  /// A `spec.pod` without warm-up and the optimizing compiler, for many pods on one machine.
+  static final String LOW_CPU_POD =
+      "pod: {env: [{name: COXSWAIN_STORE_WARM_UP, value: \"off\"}, {name: COXSWAIN_STORE_JAVA_OPTS,"
+          + " value: \"-XX:TieredStopAtLevel=1\"}]}";
+
   private static final int CLIENT_PORT = 2379;
 
   private final KubernetesClient kubernetes;
@@ -115,6 +122,22 @@ final class StoreUnderTest implements AutoCloseable {
                 && Integer.valueOf(voters).equals(status.votingMembers())
                 && (voters + "/" + voters).equals(status.ready())
                 && status.leader() != null);
+  }
+
+  /// Waits until both clusters of a pair have their roles, are Ready, and replicate.
+  static void awaitPair(StoreUnderTest primary, StoreUnderTest standby) {
+    primary.awaitHealthyIn(Role.PRIMARY);
+    standby.awaitHealthyIn(Role.STANDBY);
+  }
+
+  private void awaitHealthyIn(Role role) {
+    await(
+        "a healthy " + role,
+        status ->
+            status.standby() != null
+                && status.standby().role() == role
+                && is(status, "Ready", "True")
+                && is(status, "ReplicationHealthy", "True"));
   }
 
   /// Whether a condition has this status.

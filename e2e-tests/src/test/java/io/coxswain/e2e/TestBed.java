@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ final class TestBed {
   private TestBed() {}
 
   static KubernetesClient connect() {
-    Config config = Config.fromKubeconfig(new File(setting("COXSWAIN_E2E_KUBECONFIG")));
+    Config config = Config.fromKubeconfig(kubeconfig().toFile());
     KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
     client
         .resource(
@@ -33,6 +32,22 @@ final class TestBed {
                 .build())
         .serverSideApply();
     return client;
+  }
+
+  static Path kubeconfig() {
+    return Path.of(setting("COXSWAIN_E2E_KUBECONFIG"));
+  }
+
+  /// The IP address at which a local test cluster serves its NodePorts.
+  static String nodeAddress(KubernetesClient kubernetes) {
+    return kubernetes
+        .nodes()
+        .withName("node1")
+        .require()
+        .getStatus()
+        .getAddresses()
+        .getFirst()
+        .getAddress();
   }
 
   /// The real etcdctl.
@@ -49,7 +64,7 @@ final class TestBed {
   static Commands.Answer kubectl(String... arguments) {
     List<String> command = new ArrayList<>();
     command.add("kubectl");
-    command.add("--kubeconfig=" + setting("COXSWAIN_E2E_KUBECONFIG"));
+    command.add("--kubeconfig=" + kubeconfig());
     command.addAll(List.of(arguments));
     return Commands.run(command);
   }
@@ -72,7 +87,7 @@ final class TestBed {
         kubectl config set-context --current --namespace=%s >/dev/null
         %s
         """
-            .formatted(setting("COXSWAIN_E2E_KUBECONFIG"), NAMESPACE, line);
+            .formatted(kubeconfig(), NAMESPACE, line);
     return Await.until(
             line, StoreUnderTest.PATIENCE, () -> Commands.run("bash", "-c", prepared), wanted)
         .text();
