@@ -54,13 +54,13 @@ final class ConnectCommand extends Subcommand {
       ClusterNames names = cluster.names();
       SiteSpec site = cluster.fetchStoreCluster().getSpec().site();
       String root = names.userSecret(UserSpec.ROOT);
-      // With sites or a standby, fall back to the operator's Secret, because the root password may
-      // be missing. Only the owner site has it, and a standby has none before its promotion.
+      // With sites or a standby, prefer the operator's certificate, because only the root password
+      // of the current owner site or primary stays valid.
       Map<String, String> credentials =
           cluster.credentials(
               site == null && cluster.fetchStoreCluster().getSpec().standby() == null
                   ? List.of(root, names.clientSecret())
-                  : List.of(root, names.operatorSecret(), names.clientSecret()));
+                  : List.of(names.operatorSecret(), root, names.clientSecret()));
       ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);
       process.environment().keySet().removeIf(variable -> variable.startsWith("ETCDCTL_"));
       process.environment().putAll(prepareEnvironment(cluster, credentials));

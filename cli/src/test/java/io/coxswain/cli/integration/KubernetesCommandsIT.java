@@ -378,13 +378,14 @@ class KubernetesCommandsIT {
   }
 
   @Test
-  void connectUsesTheOperatorsCertificateOnAStandbyWithoutARootSecret() throws IOException {
+  void connectUsesTheOperatorsCertificateOnAStandbyWithAnOutdatedRootSecret() throws IOException {
     cluster.requireTls();
     cluster.update(
         "spec: {standby: {remoteEndpoints: ['https://east'], credentialsSecretName: east}}");
     var operator = members.certificateOf("root");
     cluster.secret("config-operator-tls", operator);
     cluster.secret("config-client-tls", members.certificateOf("app"));
+    cluster.secret("config-root", Map.of("username", "root-1", "password", "outdated"));
     Path used = directory.resolve("used.crt");
 
     cli.run("connect", "config", "--", "sh", "-c", "cp $ETCDCTL_CERT " + used).ok();
