@@ -150,7 +150,18 @@ class DisasterDrillTest {
       load.awaitMoreWrites(WRITES);
     }
     awaitTakeoverReady(to, from);
+    revokeRootPassword(from, to);
     awaitSameKeys(to, from);
+  }
+
+  /// The primary's operator does this itself once its own root password is a day old.
+  private void revokeRootPassword(DrillSite standby, DrillSite primary) {
+    run(
+        """
+        login=$(kubectl --context %s get secret config-root -o go-template='{{.data.username | base64decode}}')
+        kubectl coxswain connect config --context %s -- etcdctl user delete "$login" --command-timeout=60s
+        """
+            .formatted(standby.context(), primary.context()));
   }
 
   /// The standby had all writes when the east was destroyed, so the history must have no loss.
@@ -217,7 +228,7 @@ class DisasterDrillTest {
 
   private String readKeys(DrillSite site) {
     return run(
-        "kubectl coxswain connect config --user replicator --context %s -- etcdctl get load/ --prefix --consistency=s --command-timeout=60s 2>errors || { cat errors; false; }"
+        "kubectl coxswain connect config --context %s -- etcdctl get load/ --prefix --consistency=s --command-timeout=60s 2>errors || { cat errors; false; }"
             .formatted(site.context()));
   }
 
