@@ -7,6 +7,7 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// All conditions, in the order in which status shows them.
+/// All conditions, in the order in which status shows them: `Ready`, and then the details.
 final class Conditions {
   private static final int MESSAGE_CHARACTERS_MAX = 1024;
 
@@ -59,6 +60,9 @@ final class Conditions {
           new SpecAcceptedCheck(),
           new PausedCheck());
 
+  private static final Comparator<Condition> READY_FIRST =
+      Comparator.comparing(condition -> !condition.type().equals("Ready"));
+
   private Conditions() {}
 
   static List<Condition> of(StatusInput input) {
@@ -75,6 +79,7 @@ final class Conditions {
     }
     return findings.entrySet().stream()
         .map(finding -> condition(input.view(), finding.getKey(), finding.getValue()))
+        .sorted(READY_FIRST)
         .toList();
   }
 
@@ -85,6 +90,7 @@ final class Conditions {
             Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
                 .filter(condition -> !findings.containsKey(condition.type())),
             findings.entrySet().stream().map(one -> condition(view, one.getKey(), one.getValue())))
+        .sorted(READY_FIRST)
         .toList();
   }
 

@@ -49,6 +49,16 @@ class StatusAssemblerTest {
   }
 
   @Test
+  void readyIsTheFirstConditionAlsoAfterAFailedReconcile() {
+    StoreClusterStatus failed = StatusAssembler.afterFailure(ModelViews.of(cluster), "timeout");
+
+    assertThat(cluster.status.conditions())
+        .extracting(Condition::type)
+        .startsWith("Ready", "Available");
+    assertThat(failed.conditions()).extracting(Condition::type).startsWith("Ready", "Available");
+  }
+
+  @Test
   void timesMoveOnlyWithWhatTheyTellOf() {
     LeaderStatus leader = leader();
     Condition available = condition("Available");
