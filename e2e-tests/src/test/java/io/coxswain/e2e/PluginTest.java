@@ -151,7 +151,7 @@ class PluginTest {
           "the culprit in the first line",
           StoreUnderTest.PATIENCE,
           () -> plugin("status plugged").ok().lines().findFirst().orElse(""),
-          verdict -> verdict.contains("LongPauses (plugged-2)"));
+          verdict -> verdict.matches("(?s).*LongPauses \\([^)]*plugged-2.*"));
       assertThat(plugin("diagnose plugged").exitCode()).isEqualTo(2);
     }
     plugin("replace plugged plugged-2 --yes").ok();

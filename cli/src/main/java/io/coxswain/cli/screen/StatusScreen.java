@@ -13,7 +13,11 @@ import io.coxswain.crd.v1alpha1.ConnectionStatus;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,7 +57,7 @@ public final class StatusScreen {
     Optional.ofNullable(report.standby()).ifPresent(screen::appendRole);
     report.certificates().stream().findFirst().ifPresent(screen::appendCertificate);
     Optional.ofNullable(report.operator()).ifPresent(screen::appendOperator);
-    report.problems().forEach(problem -> screen.appendProblem(problem, false));
+    groupEqual(report.problems()).forEach(group -> screen.appendProblems(group, false));
     return screen.text.toString();
   }
 
@@ -67,7 +71,7 @@ public final class StatusScreen {
         screen.appendLine("Tuning basis", Tone.PLAIN, timing.reason());
       }
     }
-    report.problems().forEach(problem -> screen.appendProblem(problem, true));
+    report.problems().forEach(problem -> screen.appendProblems(List.of(problem), true));
     if (report.problems().isEmpty()) {
       screen.text.append("\nNo problems found.\n");
     }
@@ -76,12 +80,16 @@ public final class StatusScreen {
 
   private void appendSummary() {
     String causes =
-        report.problems().stream()
-            .filter(Problem::harmful)
+        groupEqual(report.problems()).stream()
+            .filter(group -> group.getFirst().harmful())
             .map(StatusScreen::problemTitle)
             .collect(Collectors.joining(", "));
     if (causes.isEmpty() && Boolean.FALSE.equals(report.available())) {
-      causes = report.problems().stream().findFirst().map(StatusScreen::problemTitle).orElse("");
+      causes =
+          groupEqual(report.problems()).stream()
+              .findFirst()
+              .map(StatusScreen::problemTitle)
+              .orElse("");
     }
     String state =
         report.available() == null
@@ -107,10 +115,25 @@ public final class StatusScreen {
         .orElse("");
   }
 
-  private static String problemTitle(Problem problem) {
-    return problem.culprit().isEmpty()
-        ? problem.reason()
-        : "%s (%s)".formatted(problem.reason(), problem.culprit());
+  /// Groups the problems of members or links that have the same reason, severity and remedy. A
+  /// problem of the whole cluster stays alone.
+  private static Collection<List<Problem>> groupEqual(List<Problem> problems) {
+    Map<Object, List<Problem>> groups = new LinkedHashMap<>();
+    for (Problem one : problems) {
+      Object key =
+          one.culprit().isEmpty() ? one : List.of(one.reason(), one.harmful(), one.remedy());
+      groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(one);
+    }
+    return groups.values();
+  }
+
+  private static String problemTitle(List<Problem> group) {
+    Problem first = group.getFirst();
+    String culprits =
+        group.stream().map(Problem::culprit).sorted().collect(Collectors.joining(", "));
+    return first.culprit().isEmpty()
+        ? first.reason()
+        : "%s (%s)".formatted(first.reason(), culprits);
   }
 
   private void appendLine(String label, Tone tone, String content) {
@@ -270,21 +293,29 @@ public final class StatusScreen {
         .forEach(more -> appendLine("", Tone.PLAIN, more));
   }
 
+  /// Appends equal problems under one heading.
+  ///
   /// @param detailed if false, the action is omitted and a warning is shortened to one line
-  private void appendProblem(Problem problem, boolean detailed) {
+  private void appendProblems(List<Problem> group, boolean detailed) {
+    Problem problem = group.getFirst();
     text.append('\n');
     if (!detailed && !problem.harmful()) {
-      appendLine("Warning", Tone.WARNING, problemTitle(problem) + ": " + problem.evidence());
+      appendLine("Warning", Tone.WARNING, problemTitle(group) + ": " + problem.evidence());
       return;
     }
     String heading =
-        problemTitle(problem)
+        problemTitle(group)
             + (problem.harmful() ? "" : ", warning")
-            + (problem.since() == null
-                ? ""
-                : ", for " + Units.formatDuration(problem.since(), report.at()));
+            + group.stream()
+                .flatMap(one -> Stream.ofNullable(one.since()))
+                .min(String::compareTo)
+                .map(since -> ", for " + Units.formatDuration(since, report.at()))
+                .orElse("");
     text.append(style.wrapText("", problem.harmful() ? Tone.BAD : Tone.WARNING, heading));
-    text.append(style.wrapText("  evidence: ", problem.evidence()));
+    group.stream()
+        .map(Problem::evidence)
+        .distinct()
+        .forEach(evidence -> text.append(style.wrapText("  evidence: ", evidence)));
     if (detailed && !problem.done().isEmpty()) {
       text.append(style.wrapText("  action:   ", problem.done()));
     }

@@ -123,6 +123,32 @@ class StatusScreenTest {
   }
 
   @Test
+  void equalWarningsAreOneLineAndDiagnoseShowsEach() {
+    members.findings.add(slowDisk("40 ms").toBuilder().setHarmful(false).build());
+    members.findings.add(
+        slowDisk("30 ms").toBuilder().setHarmful(false).setCulprit("config-0").build());
+    ClusterReport report = report(members.replies());
+
+    assertThat(StatusScreen.renderStatus(report, Style.PLAIN))
+        .containsOnlyOnce("Warning")
+        .endsWith("Warning       SlowDisk (config-0, config-2): 40 ms\n");
+    assertThat(StatusScreen.renderDiagnosis(report, Style.PLAIN)).contains("40 ms", "30 ms");
+  }
+
+  @Test
+  void equalHarmfulFindingsShareAHeadingButNotWithAWarning() {
+    members.findings.add(slowDisk("840 ms"));
+    members.findings.add(slowDisk("700 ms").toBuilder().setCulprit("config-1").build());
+    members.findings.add(
+        slowDisk("30 ms").toBuilder().setHarmful(false).setCulprit("config-0").build());
+
+    assertThat(StatusScreen.renderStatus(report(members.replies()), Style.PLAIN))
+        .startsWith("shop/config is available but has problems: SlowDisk (config-1, config-2)\n")
+        .containsOnlyOnce("remedy:")
+        .contains("840 ms", "700 ms", "SlowDisk (config-0): 30 ms");
+  }
+
+  @Test
   void aSoakingClusterIsHealthyAndShowsWhenItsLevelIsRaised() {
     members.supportedLevel = 2;
     String soaking =

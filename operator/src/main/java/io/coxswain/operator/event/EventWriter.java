@@ -48,12 +48,21 @@ public final class EventWriter {
     sink.accept(buildEvent(subject, "Normal", reason, message));
   }
 
+  /// Emits a Normal Event, or replaces the message of the Event with the same reason and key.
+  void emitOrUpdateNormal(Subject subject, Reason reason, String message, String key) {
+    emitAggregated(
+        buildEvent(subject, "Normal", reason, message), subject, reason, "Normal " + key, 1);
+  }
+
   /// Emits a Warning Event, or updates the count of the existing Event for the same failure.
   ///
   /// @param key a key that is equal for repeats of the same failure
   /// @param times how often the failure has occurred
   public void emitWarning(Subject subject, Reason reason, String message, String key, int times) {
-    Event event = buildEvent(subject, "Warning", reason, message);
+    emitAggregated(buildEvent(subject, "Warning", reason, message), subject, reason, key, times);
+  }
+
+  private void emitAggregated(Event event, Subject subject, Reason reason, String key, int times) {
     event.getMetadata().setGenerateName(null);
     event
         .getMetadata()

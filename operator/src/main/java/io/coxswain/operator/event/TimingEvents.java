@@ -2,8 +2,11 @@ package io.coxswain.operator.event;
 
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.tempo.Binding;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Emits Events for the members' timeout changes and diagnosis findings. They are derived from
@@ -28,36 +31,77 @@ public final class TimingEvents {
           "the leader set the heartbeat interval and election timeout to %d/%d ms; %s"
               .formatted(after.heartbeatMillis(), after.electionMillis(), after.reason()));
     }
-    for (TimingStatus.Finding old : findings(before)) {
-      if (findings(after).stream().noneMatch(now -> isSame(old, now))) {
+    Map<Kind, List<TimingStatus.Finding>> previous = findingsByKind(before);
+    Map<Kind, List<TimingStatus.Finding>> current = findingsByKind(after);
+    previous.forEach((kind, group) -> {
+      List<TimingStatus.Finding> cleared = missingFrom(findings(after), group);
+      if (!current.containsKey(kind) && !cleared.isEmpty()) {
         events.emitNormal(
             subject,
             Reason.FINDING_ENDED,
             "the finding %s (%s) has cleared; it began at %s"
-                .formatted(old.reason(), old.culprit(), old.since()));
+                .formatted(kind.reason(), culprits(cleared), earliestStart(cleared)));
       }
-    }
-    for (TimingStatus.Finding now : findings(after)) {
-      if (findings(before).stream()
-          .noneMatch(old -> isSame(old, now) && old.harmful() == now.harmful())) {
-        emitFinding(events, subject, now);
+    });
+    current.forEach((kind, group) -> {
+      if (!missingFrom(previous.getOrDefault(kind, List.of()), group).isEmpty()) {
+        emitGroup(events, subject, group);
       }
-    }
+    });
+  }
+
+  /// Findings of the same kind share one Event, whichever members or links they name.
+  private record Kind(String reason, boolean harmful) {}
+
+  private static Map<Kind, List<TimingStatus.Finding>> findingsByKind(
+      @Nullable TimingStatus status) {
+    return findings(status).stream()
+        .collect(
+            Collectors.groupingBy(
+                one -> new Kind(one.reason(), one.harmful()),
+                LinkedHashMap::new,
+                Collectors.toList()));
+  }
+
+  /// Returns the candidates for which `known` has no finding with the same reason and culprit.
+  private static List<TimingStatus.Finding> missingFrom(
+      List<TimingStatus.Finding> known, List<TimingStatus.Finding> candidates) {
+    return candidates.stream()
+        .filter(one -> known.stream().noneMatch(other -> isSame(one, other)))
+        .toList();
   }
 
   private static boolean isSame(TimingStatus.Finding one, TimingStatus.Finding other) {
     return one.reason().equals(other.reason()) && one.culprit().equals(other.culprit());
   }
 
-  private static void emitFinding(
-      EventWriter events, EventWriter.Subject subject, TimingStatus.Finding finding) {
-    Reason reason = Reason.ofFinding(finding.reason());
-    if (finding.harmful()) {
-      events.emitWarning(
-          subject, reason, finding.message(), finding.culprit() + " " + finding.since(), 1);
+  /// Emits one Event for findings of one kind. Its key is their earliest start, so a member that is
+  /// affected later updates the existing Event.
+  private static void emitGroup(
+      EventWriter events, EventWriter.Subject subject, List<TimingStatus.Finding> group) {
+    TimingStatus.Finding first = group.getFirst();
+    Reason reason = Reason.ofFinding(first.reason());
+    String message =
+        group.size() == 1
+            ? first.message()
+            : "affects %s; for example, %s".formatted(culprits(group), first.message());
+    String key = first.reason() + " " + earliestStart(group);
+    if (first.harmful()) {
+      events.emitWarning(subject, reason, message, key, 1);
     } else {
-      events.emitNormal(subject, reason, finding.message());
+      events.emitOrUpdateNormal(subject, reason, message, key);
     }
+  }
+
+  private static String culprits(List<TimingStatus.Finding> group) {
+    return group.stream()
+        .map(TimingStatus.Finding::culprit)
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String earliestStart(List<TimingStatus.Finding> group) {
+    return group.stream().map(TimingStatus.Finding::since).min(String::compareTo).orElseThrow();
   }
 
   private static List<TimingStatus.Finding> findings(@Nullable TimingStatus status) {

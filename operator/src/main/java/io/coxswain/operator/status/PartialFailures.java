@@ -10,6 +10,7 @@ import io.coxswain.operator.view.PodView;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +69,14 @@ final class PartialFailures {
     return findings.isEmpty()
         ? ""
         : findings.stream()
-            .map(finding -> "%s (%s)".formatted(finding.cause(), finding.culprit()))
+            .collect(
+                Collectors.groupingBy(
+                    Tuning.Finding::cause,
+                    LinkedHashMap::new,
+                    Collectors.mapping(Tuning.Finding::culprit, Collectors.joining(", "))))
+            .entrySet()
+            .stream()
+            .map(cause -> "%s (%s)".formatted(cause.getKey(), cause.getValue()))
             .collect(Collectors.joining(", ", prefix, ""));
   }
 

@@ -5,60 +5,88 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.crd.v1alpha1.TimingStatusBuilder;
 import io.coxswain.crd.v1alpha1.TimingStatusFindingBuilder;
-import io.coxswain.operator.apiserver.RecordingApiServer;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.TimingEvents;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
+import io.fabric8.kubernetes.api.model.Event;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FindingEventsTest {
-  private static final String CREATE = "create /events";
-  private static final String COUNT = "patch /events";
   private static final EventWriter.Subject CLUSTER =
       new EventWriter.Subject("demo", "config", "uid");
 
+  private final List<Event> written = new ArrayList<>();
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void membersThatAreAffectedOneByOneShareAnEvent(boolean harmful) {
+    emitChanges(
+        slowDisks(harmful),
+        slowDisks(harmful, 1),
+        slowDisks(harmful, 3, 1, 2),
+        slowDisks(harmful, 1, 2, 3));
+
+    assertThat(written)
+        .extracting(Event::getMessage)
+        .containsExactly(
+            "disk 1 is slow", "affects config-1, config-2, config-3; for example, disk 3 is slow");
+    assertThat(name(written.getLast())).isNotNull().isEqualTo(name(written.getFirst()));
+    assertThat(written).extracting(Event::getType).containsOnly(harmful ? "Warning" : "Normal");
+  }
+
   @Test
-  void eachCulpritHasItsOwnEvents() throws IOException {
-    try (RecordingApiServer server = new RecordingApiServer();
-        KubernetesClient client = server.client()) {
-      EventWriter events = new EventWriter(client, Clock.systemUTC());
-      server.populate();
-      server.refuse(COUNT, 404, "no such event");
+  void aFindingEndsWithItsLastMember() {
+    emitChanges(slowDisks(true, 1, 2, 3), slowDisks(true, 2, 3), slowDisks(true));
 
-      TimingEvents.emit(events, CLUSTER, slowDisks(), slowDisks("config-1"));
-      TimingEvents.emit(events, CLUSTER, slowDisks("config-1"), slowDisks("config-1", "config-2"));
-      assertThat(server.sent(CREATE).stream().map(FindingEventsTest::name))
-          .as("both began in the same second")
-          .hasSize(2)
-          .doesNotHaveDuplicates();
+    assertThat(written)
+        .extracting(Event::getMessage)
+        .singleElement()
+        .asString()
+        .contains("SlowDisk (config-2, config-3) has cleared");
+  }
 
-      TimingEvents.emit(events, CLUSTER, slowDisks("config-1", "config-2"), slowDisks("config-2"));
-      assertThat(server.sent(CREATE))
-          .hasSize(3)
-          .last()
-          .asString()
-          .contains("SlowDisk (config-1) has cleared");
+  @Test
+  void aFindingThatBecomesHarmfulOrReturnsGetsANewEvent() {
+    emitChanges(
+        slowDisks(false),
+        slowDisks(false, 1),
+        slowDisks(true, 1),
+        slowDisks(true),
+        slowDisks(true, 2));
+
+    assertThat(written)
+        .extracting(Event::getReason)
+        .containsExactly("SlowDisk", "SlowDisk", "FindingEnded", "SlowDisk");
+    assertThat(written).extracting(FindingEventsTest::name).doesNotHaveDuplicates();
+  }
+
+  private void emitChanges(TimingStatus... statuses) {
+    EventWriter events = new EventWriter(written::add, Clock.systemUTC());
+    for (int i = 1; i < statuses.length; i++) {
+      TimingEvents.emit(events, CLUSTER, statuses[i - 1], statuses[i]);
     }
   }
 
-  private static String name(String event) {
-    return event.replaceAll("(?s).*\"name\":\"(config\\.[0-9a-f]+)\".*", "$1");
+  private static String name(Event event) {
+    return event.getMetadata().getName();
   }
 
-  private static TimingStatus slowDisks(String... culprits) {
+  /// The disk of member N has been slow since second N.
+  private static TimingStatus slowDisks(boolean harmful, Integer... members) {
     List<TimingStatus.Finding> findings =
-        Arrays.stream(culprits)
-            .map(pod ->
+        Arrays.stream(members)
+            .map(member ->
                 TimingStatusFindingBuilder.builder()
                     .reason("SlowDisk")
-                    .culprit(pod)
-                    .harmful(true)
-                    .since("1970-01-01T00:00:00Z")
-                    .message("slow")
+                    .culprit("config-" + member)
+                    .harmful(harmful)
+                    .since("1970-01-01T00:00:0%dZ".formatted(member))
+                    .message("disk %d is slow".formatted(member))
                     .build())
             .toList();
     return TimingStatusBuilder.builder()
