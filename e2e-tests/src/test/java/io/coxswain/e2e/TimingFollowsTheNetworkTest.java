@@ -49,7 +49,10 @@ class TimingFollowsTheNetworkTest {
             Duration.ofNanos(System.nanoTime() - began),
             RAISED_WITHIN);
         assertThat(after.electionMillis()).isGreaterThanOrEqualTo(10 * slow.roundTripMillis());
-        assertThat(after.reason()).contains("round trip from tempo-");
+        // On a busy machine, stalls can decide the timeout instead of the round trip.
+        assertThat(after.reason())
+            .startsWith("election timeout %d ms: ".formatted(after.electionMillis()))
+            .containsAnyOf("round trip from tempo-", "for up to");
         assertThat(load.stop().violations()).as(store::describe).isEmpty();
       }
     }

@@ -42,7 +42,10 @@ final class StallModel {
 
   private final List<ExpectedStall> expected;
   private final long heartbeatMillis;
+
+  /// How long a leader change stops writes.
   private final double leaderChangeMillis;
+
   private final long penaltyMillis;
   private final boolean leases;
 
@@ -68,11 +71,6 @@ final class StallModel {
         .limit(CHANGES)
         .sorted()
         .toArray()[CHANGES / 2];
-  }
-
-  /// How long a leader change stops writes.
-  double leaderChangeMillis() {
-    return leaderChangeMillis;
   }
 
   /// The recurring stalls of the selected kinds, the newest first.

@@ -4,5 +4,5 @@ package io.coxswain.tempo;
 ///
 /// @param timing the timeouts, rounded to the [Ladder] and within the configured bounds
 /// @param binding the constraint that determined the election timeout
-/// @param reason one sentence for the user that quotes the deciding measurement
+/// @param reason one short sentence for the user that explains `timing`
 public record Target(Timing timing, Binding binding, String reason) {}

@@ -111,12 +111,12 @@ public final class TempoFormula {
         ? new Target(
             timing,
             Binding.BOUND,
-            "election timeout %d ms is the maximum allowed; the measurements require %d ms (%s)"
-                .formatted(timing.electionMillis(), wanted, describeCause(cause)))
+            "election timeout %d ms is the maximum allowed; the measurements require %d ms"
+                .formatted(timing.electionMillis(), wanted))
         : new Target(
             timing,
             cause.binding(),
-            "election timeout " + timing.electionMillis() + " ms: " + describeCause(cause));
+            "election timeout " + timing.electionMillis() + " ms: " + cause.reason());
   }
 
   private Cause explainTimeout(StallModel stalls, long wanted, long baseline) {
@@ -129,10 +129,8 @@ public final class TempoFormula {
     if (wanted < baseline || replacesLeaders) {
       return new Cause(
           Binding.LEADER_STALL,
-          "the leader stalled %s, and replacing it (%s) costs less than waiting"
-              .formatted(
-                  describeStalls(stalls.recurringStalls(Stall.Kind::endsWithElection)),
-                  formatMillis(stalls.leaderChangeMillis())));
+          "replaces a leader that stalled "
+              + describeStalls(stalls.recurringStalls(Stall.Kind::endsWithElection)));
     }
     int times = bounds.profile().roundTrips();
     if (times * roundTrip >= minTimeoutMillis()) {
@@ -142,7 +140,7 @@ public final class TempoFormula {
         ? new Cause(Binding.HEARTBEAT, "5 heartbeats of " + heartbeat + " ms")
         : new Cause(
             Binding.FLOOR,
-            "the lower limit for tuning; the longest round trip is " + formatMillis(roundTrip));
+            "the lower limit for tuning, at a round trip of " + formatMillis(roundTrip));
   }
 
   /// Explains a timeout above the baseline by the kind of stall whose cost it reduces most.
@@ -155,20 +153,12 @@ public final class TempoFormula {
                         - stalls.costMillis(wanted, one::equals)))
             .orElseThrow();
     String series = describeStalls(stalls.recurringStalls(kind::equals));
-    String cheaper =
-        ", and waiting costs less than replacing it ("
-            + formatMillis(stalls.leaderChangeMillis())
-            + ")";
     return switch (kind) {
-      case LEADER_PAUSE -> new Cause(Binding.LATENESS, "the leader paused " + series + cheaper);
+      case LEADER_PAUSE -> new Cause(Binding.LATENESS, "waits for a leader that paused " + series);
       case LEADER_CUT_OFF ->
-          new Cause(Binding.FALSE_ELECTION, "a running leader lost contact " + series + cheaper);
+          new Cause(Binding.FALSE_ELECTION, "waits for a leader that lost contact " + series);
       case QUORUM_GAP, LEADER_CHANGE ->
-          new Cause(
-              Binding.CONTACT_GAP,
-              "the leader had no contact with a quorum "
-                  + series
-                  + ", which an election would not shorten");
+          new Cause(Binding.CONTACT_GAP, "waits for a quorum that was silent " + series);
     };
   }
 
@@ -180,14 +170,6 @@ public final class TempoFormula {
             stalls.size() == 1 ? "once" : stalls.size() + " times",
             oldest / 60_000 + 1,
             stalls.stream().mapToLong(Stall::millis).max().orElse(0));
-  }
-
-  /// The explanation for the user. It also names the slowest link if that link determines the
-  /// heartbeat interval.
-  private String describeCause(Cause cause) {
-    return cause.binding() == Binding.ROUND_TRIP || roundTrip <= bounds.heartbeatMillisMin()
-        ? cause.reason()
-        : cause.reason() + "; the heartbeat interval follows " + describeSlowestLink();
   }
 
   private String describeSlowestLink() {

@@ -121,8 +121,8 @@ public final class TempoPlanner {
         target.binding(),
         election == target.timing().electionMillis()
             ? target.reason()
-            : "election timeout %d ms leaves a margin above %s"
-                .formatted(election, target.reason()));
+            : "election timeout %d ms: a margin above the %d ms that the measurements require"
+                .formatted(election, target.timing().electionMillis()));
   }
 
   private Target nextDecreaseTarget() {
@@ -136,8 +136,8 @@ public final class TempoPlanner {
     return new Target(
         next,
         target.binding(),
-        "election timeout %d ms until the cluster has been measured for 5 minutes, then %s"
-            .formatted(next.electionMillis(), target.reason()));
+        "election timeout %d ms: a cautious value, chosen with under 5 minutes of measurements"
+            .formatted(next.electionMillis()));
   }
 
   /// Whether the cluster is new, its leaders keep stalling, and its election timeout exceeds the

@@ -62,15 +62,15 @@ class TempoFormulaTest {
     cluster.stalls(12, 10, LEADER_PAUSE, 900);
     assertThat(target().reason())
         .isEqualTo(
-            "election timeout 300 ms: the leader stalled 12 times in 3 min, for up to 900 ms, and"
-                + " replacing it (7.5 ms) costs less than waiting");
+            "election timeout 300 ms: replaces a leader that stalled 12 times in 3 min, for up to"
+                + " 900 ms");
 
     cluster.stalls(2, 2, LEADER_CHANGE, 800);
     assertThat(election()).as("two slow elections may be accidents").isEqualTo(300);
 
     cluster.stall(LEADER_CHANGE, 800);
     assertThat(election()).isEqualTo(1600);
-    assertThat(target().reason()).endsWith("waiting costs less than replacing it (800 ms)");
+    assertThat(target().reason()).contains(": waits for a leader that ");
   }
 
   @Test

@@ -73,6 +73,19 @@ class TempoPlannerTest {
   }
 
   @Test
+  void theReasonForACautiousDecreaseNamesOnlyTheTimeoutThatItSets() {
+    cluster.roundTrip = 160;
+    cluster.seconds(20);
+    cluster.roundTrip = 0.5;
+    cluster.seconds(28);
+
+    assertThat(cluster.look().change().map(Target::reason))
+        .hasValue(
+            "election timeout 1000 ms: a cautious value, chosen with under 5 minutes of"
+                + " measurements");
+  }
+
+  @Test
   void timeoutsThatCostAlmostTheSameDoNotAlternateWithEachStall() {
     cluster.minutes(10);
     starve(4);
