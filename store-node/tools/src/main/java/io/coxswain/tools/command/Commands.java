@@ -12,7 +12,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export`, `rebuild`, `feature-level` and `standby`.
+/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export`, `rebuild`, `feature-level`, `smoke-test` and `standby`.
 public final class Commands {
   private Commands() {}
 
@@ -70,6 +70,7 @@ public final class Commands {
         .addSubcommand("standby", standby)
         .addSubcommand(new ImportCommand())
         .addSubcommand(new DiagnoseCommand())
+        .addSubcommand(new SmokeTestCommand())
         .addSubcommand(new ExportDataDirectoryCommand())
         .addSubcommand(new RebuildCommand())
         .addSubcommand(new FeatureLevelCommand())

@@ -29,6 +29,9 @@ public final class HelpText {
               coxswain-store diagnose --endpoints URL
                 Show the timeouts and the problems of a running cluster. See docs/diagnosis.md.
 
+              coxswain-store smoke-test --endpoints URLS
+                Write, read and delete one key in a running cluster.
+
               coxswain-store backup run | list | export | restore
                 Back up to an object store and restore to a point in time. Each command has --help.
 

@@ -22,7 +22,15 @@ import java.util.StringTokenizer;
 /// class path is the member's jar in the installation's `lib` directory.
 public final class Launcher {
   private static final List<String> TOOLS =
-      List.of("backup", "import", "diagnose", "export", "rebuild", "feature-level", "standby");
+      List.of(
+          "backup",
+          "import",
+          "diagnose",
+          "export",
+          "rebuild",
+          "feature-level",
+          "standby",
+          "smoke-test");
 
   private Launcher() {}
 

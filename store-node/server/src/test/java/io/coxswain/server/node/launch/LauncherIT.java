@@ -90,7 +90,16 @@ class LauncherIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"backup", "import", "diagnose", "export", "rebuild", "feature-level", "standby"})
+      strings = {
+        "backup",
+        "import",
+        "diagnose",
+        "export",
+        "rebuild",
+        "feature-level",
+        "standby",
+        "smoke-test"
+      })
   void bothGiveAToolItsOwnClassPath(String tool) throws Exception {
     installTools("1");
 
