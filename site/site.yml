@@ -31,6 +31,7 @@ nav:
       - A Kubernetes control plane: docs/tutorials/control-plane.md
   - Operate:
       - Operations: docs/operations.md
+      - Connect an application: docs/connect.md
       - Upgrade and rollback: docs/upgrade.md
       - Security: docs/security.md
       - Tenant limits: docs/tenants.md

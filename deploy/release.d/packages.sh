@@ -26,13 +26,18 @@ make_plugin() {
 
 render_chart() { "$helm" template coxswain "$files/coxswain-$version.tgz" --namespace coxswain-system "$@"; }
 
-make_chart_and_manifests() {
-  step "making the chart and the plain manifests"
+package_chart() { # NAME
   # Helm dates what it packs, so it is packed once more.
-  "$helm" package "$tree/helm/coxswain" --destination "$work/chart" >/dev/null
-  tar -C "$work/chart" -xmf "$work/chart/coxswain-$version.tgz"
-  archive "$work/chart" coxswain "coxswain-$version.tgz"
-  "$helm" lint --strict --quiet "$files/coxswain-$version.tgz" >&2
+  "$helm" package "$tree/helm/$1" --destination "$work/chart" >/dev/null
+  tar -C "$work/chart" -xmf "$work/chart/$1-$version.tgz"
+  archive "$work/chart" "$1" "$1-$version.tgz"
+  "$helm" lint --strict --quiet "$files/$1-$version.tgz" >&2
+}
+
+make_chart_and_manifests() {
+  step "making the charts and the plain manifests"
+  package_chart coxswain
+  package_chart coxswain-cluster
   { cat "$tree/deploy/namespace.yaml"; echo ---; render_chart --include-crds --set 'watchNamespaces={*}'; } >"$files/coxswain-$version.yaml"
   render_chart --set 'watchNamespaces={*}' >"$files/coxswain-operator-$version.yaml"
   "$helm" show crds "$files/coxswain-$version.tgz" >"$files/coxswain-crds-$version.yaml"

@@ -37,7 +37,7 @@ export_source() {
   step "taking v$version out of git"
   in_git -c tar.umask=022 archive "v$version" | tar -C "$tree" -x
   "$tree/deploy/release.d/set-version" "$version"
-  sed -i -E "s#^(  repository: )coxswain/#\1$registry/#" "$tree/helm/coxswain/values.yaml"
+  sed -i -E "s#^(  repository: )coxswain/#\1$registry/#" "$tree"/helm/*/values.yaml
 }
 
 build_programs() {
