@@ -28,11 +28,11 @@ spec:
       priority: 0
       type: "string"
     - jsonPath: ".status.timing.heartbeatMillis"
-      name: "Heartbeat"
+      name: "Heartbeat-ms"
       priority: 0
       type: "integer"
     - jsonPath: ".status.timing.electionMillis"
-      name: "Election"
+      name: "Election-ms"
       priority: 0
       type: "integer"
     - jsonPath: ".status.conditions[?(@.type==\"Available\")].status"
@@ -48,7 +48,7 @@ spec:
       priority: 0
       type: "date"
     - jsonPath: ".status.timing.rtt.p99Micros"
-      name: "RTT-p99"
+      name: "Echo-p99-us"
       priority: 1
       type: "integer"
     - jsonPath: ".status.version.current"
@@ -2301,19 +2301,18 @@ spec:
                         type: "string"
                     type: "object"
                   rtt:
-                    description: "Round-trip times from the leader to the voters."
+                    description: "Echo times from the leader to the voters: the network's\
+                      \ round trip plus the delays in both members."
                     properties:
                       p50Micros:
-                        description: "Median round-trip time of the slowest pair,\
-                          \ in microseconds."
+                        description: "Median echo time of the slowest pair, in microseconds."
                         type: "integer"
                       p99Micros:
-                        description: "99th percentile round-trip time of the slowest\
-                          \ pair, in microseconds."
+                        description: "99th percentile echo time of the slowest pair,\
+                          \ in microseconds."
                         type: "integer"
                       worstPair:
-                        description: "The pair of members with the longest round-trip\
-                          \ time."
+                        description: "The pair of members with the longest echo time."
                         maxLength: 140
                         type: "string"
                     type: "object"

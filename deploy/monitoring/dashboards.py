@@ -123,7 +123,7 @@ def culprits():
         [
             graph("Disk: WAL fsync, p99", "Every write waits for an fsync on a majority of members. Aim for less than 10 ms.", "s",
                   {"{{instance}}": p99("etcd_disk_wal_fsync_duration_seconds", by="instance")}),
-            graph("Network: round trip, p99", "Round-trip time between each pair of members.", "s", links(p99("etcd_network_peer_round_trip_time_seconds", by="instance, To"))),
+            graph("Network: echo time, p99", "The round trip between each pair of members, plus their own delays.", "s", links(p99("etcd_network_peer_round_trip_time_seconds", by="instance, To"))),
             graph("Process: longest pause", "The longest pause in the last hour, from garbage collection, CPU throttling or a frozen host.", "s", each("coxswain_pause_max_seconds")),
         ],
         [

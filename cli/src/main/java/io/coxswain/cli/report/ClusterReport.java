@@ -70,7 +70,7 @@ public record ClusterReport(
       long usedBytes,
       List<Link> links) {}
 
-  /// @param roundTripMillis the median round-trip time
+  /// @param roundTripMillis the network's round-trip time, without host delays
   /// @param loss retransmissions per message, from 0 to 1
   public record Link(String to, boolean connected, @Nullable Double roundTripMillis, double loss) {}
 

@@ -40,11 +40,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.leader.name",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
-    name = "Heartbeat",
+    name = "Heartbeat-ms",
     jsonPath = ".status.timing.heartbeatMillis",
     type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
-    name = "Election",
+    name = "Election-ms",
     jsonPath = ".status.timing.electionMillis",
     type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
@@ -60,7 +60,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
-    name = "RTT-p99",
+    name = "Echo-p99-us",
     jsonPath = ".status.timing.rtt.p99Micros",
     type = AdditionalPrinterColumn.Type.INTEGER,
     priority = 1)

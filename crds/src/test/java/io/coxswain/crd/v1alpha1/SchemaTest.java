@@ -148,12 +148,12 @@ class SchemaTest {
         .containsExactly(
             "Ready",
             "Leader",
-            "Heartbeat",
-            "Election",
+            "Heartbeat-ms",
+            "Election-ms",
             "Available",
             "Status",
             "Age",
-            "RTT-p99",
+            "Echo-p99-us",
             "Version",
             "Term");
     assertThat(columns(TASK)).containsExactly("Cluster", "Act", "Phase", "Age", "Message");

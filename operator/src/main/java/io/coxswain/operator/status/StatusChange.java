@@ -36,11 +36,11 @@ public enum StatusChange {
     if (before.equals(after)) {
       return NONE;
     }
-    // The first round-trip times after bootstrap or a leader change are written immediately.
-    boolean firstRoundTrips = !hasRoundTripTimes(before) && hasRoundTripTimes(after);
+    // The first echo times after bootstrap or a leader change are written immediately.
+    boolean firstEchoTimes = !hasEchoTimes(before) && hasEchoTimes(after);
     // Tools wait for HeartbeatHealthy, so a change from Unknown is written immediately.
     boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
-    if (firstRoundTrips
+    if (firstEchoTimes
         || measuredAgain
         || !withoutMeasurements(before).equals(withoutMeasurements(after))) {
       return MEANINGFUL;
@@ -53,7 +53,7 @@ public enum StatusChange {
         .anyMatch(one -> one.type().equals(MEASURED_CONDITION) && one.status().equals("Unknown"));
   }
 
-  private static boolean hasRoundTripTimes(StoreClusterStatus status) {
+  private static boolean hasEchoTimes(StoreClusterStatus status) {
     return status.timing() != null && status.timing().rtt() != null;
   }
 

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class Timings {
   private static final long FIRST_EPOCH = 1;
 
-  /// The minimum number of round-trip samples. With fewer, the 99th percentile is just the slowest
+  /// The minimum number of echo samples. With fewer, the 99th percentile is just the slowest
   /// response, which usually comes from a newly started process.
-  private static final long ROUND_TRIPS_MIN = 100;
+  private static final long ECHOES_MIN = 100;
 
   private Timings() {}
 
@@ -190,7 +190,7 @@ final class Timings {
     view.membersByPod().forEach((pod, member) -> pods.put(member.memberId(), pod));
     view.remoteReports().forEach(remote -> pods.put(remote.memberId(), remote.name()));
     return source.links().stream()
-        .filter(link -> link.connected() && link.samples() >= ROUND_TRIPS_MIN)
+        .filter(link -> link.connected() && link.samples() >= ECHOES_MIN)
         .filter(link -> pods.containsKey(link.memberId()))
         .max(java.util.Comparator.comparingLong(MemberReport.Link::p99Nanos))
         .map(link ->

@@ -177,7 +177,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                 cause,
                 link.ends(),
                 needed,
-                "round trips %s repeatedly take %s instead of %s (%s)"
+                "echoes %s repeatedly take %s instead of %s (%s)"
                     .formatted(
                         describeDirection(link),
                         formatMillis(roundTrip + delay),

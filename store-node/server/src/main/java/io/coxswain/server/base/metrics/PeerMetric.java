@@ -28,7 +28,10 @@ public enum PeerMetric implements MetricFamily {
       "Messages and snapshots from a member that could not be accepted.",
       "From"),
   PEER_ROUND_TRIP(
-      ROUND_TRIP_SECONDS, "etcd_network_peer_round_trip_time_seconds", "Round-trip time.", "To"),
+      ROUND_TRIP_SECONDS,
+      "etcd_network_peer_round_trip_time_seconds",
+      "Echo time: the round trip plus host delays.",
+      "To"),
   SNAPSHOTS_SENT(
       COUNTER_WITHOUT_SUFFIX,
       "etcd_network_snapshot_send_success",
@@ -72,7 +75,7 @@ public enum PeerMetric implements MetricFamily {
   LINK_P99(
       GAUGE,
       "coxswain_peer_round_trip_p99_seconds",
-      "99th percentile of the round-trip time to a member in the last 5 to 10 minutes.",
+      "99th percentile of the echo time to a member in the last 5 to 10 minutes.",
       "To"),
   LINK_LOSS(
       GAUGE,
