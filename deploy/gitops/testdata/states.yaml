@@ -11,8 +11,8 @@ bootstrapping:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: Bootstrapping, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "True", reason: Bootstrapping, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: Bootstrapping, observedGeneration: 7, message: text}
 ready:
@@ -22,8 +22,8 @@ ready:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "True", reason: Reconciled, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: Reconciled, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: Reconciled, observedGeneration: 7, message: text}
 spec-not-seen-yet:
@@ -33,8 +33,8 @@ spec-not-seen-yet:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "True", reason: Reconciled, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: Reconciled, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: Reconciled, observedGeneration: 7, message: text}
 rolling-update:
@@ -44,8 +44,8 @@ rolling-update:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: RollingOut, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "True", reason: RollingOut, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: RollingOut, observedGeneration: 7, message: text}
 scaling:
@@ -55,8 +55,8 @@ scaling:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: ScalingOut, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "True", reason: ScalingOut, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: ScalingOut, observedGeneration: 7, message: text}
 hibernated:
@@ -66,8 +66,8 @@ hibernated:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "True", reason: Hibernating, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: Hibernating, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: Hibernating, observedGeneration: 7, message: text}
 paused:
@@ -77,8 +77,8 @@ paused:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "True", reason: ChangesPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "True", reason: ChangesPaused, observedGeneration: 7, message: text}
+    - {type: Paused, status: "True", reason: ChangesPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: ChangesPaused, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: ChangesPaused, observedGeneration: 7, message: text}
 paused-mid-change:
@@ -88,8 +88,8 @@ paused-mid-change:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "True", reason: ChangesPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: ChangesPaused, observedGeneration: 7, message: text}
+    - {type: Paused, status: "True", reason: ChangesPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: ChangesPaused, observedGeneration: 7, message: text}
     - {type: Stalled, status: "True", reason: ChangesPaused, observedGeneration: 7, message: text}
 version-refused:
@@ -99,8 +99,8 @@ version-refused:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: VersionRefused, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: VersionRefused, observedGeneration: 7, message: text}
     - {type: Stalled, status: "True", reason: VersionRefused, observedGeneration: 7, message: text}
 crash-loop:
@@ -110,8 +110,8 @@ crash-loop:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: MemberCrashLooping, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: MemberCrashLooping, observedGeneration: 7, message: text}
     - {type: Stalled, status: "True", reason: MemberCrashLooping, observedGeneration: 7, message: text}
 quorum-may-return:
@@ -121,8 +121,8 @@ quorum-may-return:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: QuorumLost, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "True", reason: QuorumLost, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: QuorumLost, observedGeneration: 7, message: text}
 quorum-lost:
@@ -132,8 +132,8 @@ quorum-lost:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "False", reason: QuorumLost, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "False", reason: QuorumLost, observedGeneration: 7, message: text}
     - {type: Stalled, status: "True", reason: QuorumLost, observedGeneration: 7, message: text}
 reconcile-fails:
@@ -143,7 +143,7 @@ reconcile-fails:
   status:
     observedGeneration: 7
     conditions:
-    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Ready, status: "Unknown", reason: PassFailed, observedGeneration: 7, message: text}
+    - {type: Paused, status: "False", reason: NotPaused, observedGeneration: 7, message: text}
     - {type: Reconciling, status: "True", reason: PassFailed, observedGeneration: 7, message: text}
     - {type: Stalled, status: "False", reason: PassFailed, observedGeneration: 7, message: text}
