@@ -15,8 +15,10 @@
   {{- fail "TLS settings outside spec have no effect in this chart, so the cluster would be unencrypted: set spec.tls" -}}
 {{- end -}}
 
-{{- $existing := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
-{{- if and $existing (not (dig "spec" "selector" "matchLabels" "coxswain.dev/cluster" "" $existing)) -}}
-  {{- fail (printf "the StatefulSet %s does not belong to a StoreCluster, and this chart cannot take over its data: import it into a separate release (docs/connect.md)" $name) -}}
+{{- if .Release.IsUpgrade -}}
+  {{- $existing := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+  {{- if and $existing (not (dig "spec" "selector" "matchLabels" "coxswain.dev/cluster" "" $existing)) -}}
+    {{- fail (printf "the StatefulSet %s does not belong to a StoreCluster, and this chart cannot take over its data: import it into a separate release (docs/connect.md)" $name) -}}
+  {{- end -}}
 {{- end -}}
 {{- end -}}

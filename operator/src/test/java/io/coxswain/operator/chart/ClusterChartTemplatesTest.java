@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Renders `helm/coxswain-cluster` as the release `config` in the namespace `demo`.
+/// Renders `helm/coxswain-cluster` as the release `config` in the namespace `demo`. Helm's Java
+/// binding omits hooks, so `deploy/release.d/test` checks the pod of `helm test`.
 class ClusterChartTemplatesTest {
   private static final Path CHART = Path.of("../helm/coxswain-cluster");
   private static final ClusterNames NAMES = new ClusterNames("demo", "config");
@@ -78,24 +79,6 @@ class ClusterChartTemplatesTest {
     assertThat(render("StoreCluster", values).at("/spec/tls/hosts"))
         .extracting(JsonNode::asText)
         .contains("example.com", "config", "config.demo.svc.cluster.local");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          spec: {}                  | http  | ''
-          spec: {tls: {}}           | https | config-client-tls
-          spec: {tls: {}, auth: {}} | https | config-root
-          """)
-  void theTestPodGetsCredentialsThatMayWrite(String values, String scheme, String secret)
-      throws IOException {
-    JsonNode pod = render("Pod", values);
-
-    assertThat(pod.at("/spec/containers/0/args/1").asText())
-        .isEqualTo("--endpoints=%s://%s:2379", scheme, NAMES.clientHost());
-    assertThat(pod.findPath("secretName").asText()).isEqualTo(secret);
   }
 
   @ParameterizedTest
