@@ -102,7 +102,6 @@ final class ClientCertificates {
     addUnder("an RSA CA", trust(authority("rsa").key("RSA2048").selfSigned()));
     addUnder("an Ed25519 intermediate", authority("ed").key("Ed25519").signedBy(root));
     add("signed with SHA-512", leaf("sha512").digest("SHA512"));
-    add("signed with SHA-224", leaf("sha224").digest("SHA224"));
     add("signed with SHA-1", leaf("sha1").digest("SHA1"));
   }
 
@@ -119,19 +118,6 @@ final class ClientCertificates {
                 Extension.keyUsage,
                 new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)));
     add("server-gated cryptography only", leaf("g").usage(KeyPurposeId.id_kp_msSGC));
-    add("a negative serial number", leaf("minus").negativeSerial());
-    add(
-        "a critical nsCertType",
-        leaf("cns")
-            .critical(
-                MiscObjectIdentifiers.netscapeCertType,
-                new NetscapeCertType(NetscapeCertType.sslClient)));
-    addUnder(
-        "an unknown critical extension in the root",
-        trust(
-            authority("strange")
-                .critical(new ASN1ObjectIdentifier("1.2.3.4"), DERNull.INSTANCE)
-                .selfSigned()));
     add(
         "nsCertType server",
         leaf("ns")

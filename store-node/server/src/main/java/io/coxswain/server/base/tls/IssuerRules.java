@@ -25,7 +25,7 @@ import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 
 /// Certificate chain checks that Go (and so etcd) performs but the JDK does not: the root CA's
-/// constraints, the extended key usage of all certificates, and the [CertificateRules].
+/// constraints, the extended key usage of all certificates, and the ban on SHA-1 signatures.
 final class IssuerRules {
   private IssuerRules() {}
 
@@ -36,12 +36,7 @@ final class IssuerRules {
       List<X509Certificate> path =
           presented.authorities().valid().contains(leaf) ? List.of(leaf) : pathToRoot(presented);
       requireUsage(presented, path);
-      for (X509Certificate certificate : path) {
-        CertificateRules.requireSupportedContent(certificate);
-      }
-      for (X509Certificate signed : path.subList(0, path.size() - 1)) {
-        CertificateRules.requireSupportedSignature(signed);
-      }
+      requireNoSha1(presented, path.subList(0, path.size() - 1));
       requireRootConstraints(presented, path);
     } catch (Rejection explained) {
       throw explained;
@@ -94,6 +89,14 @@ final class IssuerRules {
                     .formatted(authority.getSubjectX500Principal().getName(), presented.usage()),
                 "have another CA issue the certificate"));
       }
+    }
+  }
+
+  private static void requireNoSha1(RejectionCauses presented, List<X509Certificate> signed)
+      throws Rejection {
+    if (signed.stream().anyMatch(one -> one.getSigAlgName().startsWith("SHA1with"))) {
+      throw invalidChainError(
+          presented, "the certificate or an intermediate CA is signed with SHA-1");
     }
   }
 

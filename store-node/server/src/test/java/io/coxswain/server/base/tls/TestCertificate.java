@@ -149,7 +149,6 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
   public static final class Builder {
     private final X500Name commonName;
     private X500Name subject;
-    private BigInteger serial = BigInteger.valueOf(SERIALS.incrementAndGet());
     private final Map<ASN1ObjectIdentifier, Value> extensions = new LinkedHashMap<>();
     private String keyType = "secp256r1";
     private String digest = "SHA256";
@@ -171,11 +170,6 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
 
     public Builder withoutSubject() {
       subject = new X500Name(new RDN[0]);
-      return this;
-    }
-
-    public Builder negativeSerial() {
-      serial = serial.negate();
       return this;
     }
 
@@ -232,7 +226,7 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
                     ? commonName
                     : X500Name.getInstance(
                         issuer.certificate().getSubjectX500Principal().getEncoded()),
-                serial,
+                BigInteger.valueOf(SERIALS.incrementAndGet()),
                 Date.from(Instant.now().plus(Duration.ofDays(fromDay))),
                 Date.from(Instant.now().plus(Duration.ofDays(untilDay))),
                 subject,
